@@ -199,6 +199,22 @@ it('the next leader silences what has ended without a leader', async () => {
   await expect.poll(() => heard(phone)).toContain('ring,end');
 });
 
+it("a former leader's late withdrawal doesn't forget somebody who has been rung again", async () => {
+  const { store, id, cat, dan } = await startChannels();
+  const [notified, target] = [new NotifiedPeople(store), { conversationId: id, seq: 1 }];
+  const [both, waiting] = [[cat.accountId, dan.accountId], new Set<string>()];
+  await notified.add(target, both);
+  await notified.remove(target, both, async () => {
+    if (waiting.size > 0) return waiting;
+    // While this node is paused, the next leader silences Cat, and a later round rings her again.
+    await notified.remove(target, [cat.accountId], async () => Promise.resolve(waiting));
+    await notified.add(target, [cat.accountId]);
+    waiting.add(cat.accountId);
+    return new Set();
+  });
+  expect(await notified.of(target)).toEqual([cat.accountId]);
+});
+
 it('after a rewind, a device learns that the number of an ended message may ring again', async () => {
   const { chat, store, dan, send, addPhone, settle } = await startChannels();
   const phone = await addPhone(dan);

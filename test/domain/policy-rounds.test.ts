@@ -41,7 +41,7 @@ describe('rounds', () => {
       expect(outside.notified.filter((one) => one === way)).toHaveLength(3);
     expect(
       (await all.timeline(sent))
-        .filter((line) => /Begun/.test(line))
+        .filter((line) => line.includes('Begun'))
         .join()
         .replaceAll(': stepBegun', ''),
     ).toBe('step 1,step 2,roundBegun,step 1,step 2,roundBegun,step 1,step 2');

@@ -27,25 +27,41 @@ export class NotifiedPeople {
     await this.write(
       target,
       accountIds.filter((id) => !known.has(id)),
-      (tx, place) => tx.put(place, {}),
+      (tx, places) => {
+        for (const place of places) tx.put(place, {});
+      },
     );
   }
 
-  async remove(target: UrgentTarget, accountIds: readonly string[]): Promise<void> {
-    await this.write(target, accountIds, (tx, place) => tx.delete(place));
+  /** Keeps those for whom the message waits again. A former leader can get here after the next one has rung them anew. */
+  async remove(
+    target: UrgentTarget,
+    accountIds: readonly string[],
+    readWaiting: () => Promise<ReadonlySet<string>>,
+  ): Promise<void> {
+    await this.write(target, accountIds, async (tx, places) => {
+      const rows = await tx.read(places);
+      const waiting = await readWaiting();
+      for (const row of rows) if (row && !waiting.has(row.parts[2])) tx.delete(row);
+    });
   }
 
   /** All commits run at once, because pushes wait for them. */
   private async write(
     { conversationId, seq }: UrgentTarget,
     accountIds: readonly string[],
-    change: (tx: Transaction, place: RefOf<typeof escalationTables.notified>) => void,
+    change: (
+      tx: Transaction,
+      places: readonly RefOf<typeof escalationTables.notified>[],
+    ) => void | Promise<void>,
   ): Promise<void> {
     const commits: Promise<void>[] = [];
     for (let at = 0; at < accountIds.length; at += rowsPerCommit) {
-      const commit = transact(this.store, (tx) => {
-        for (const id of accountIds.slice(at, at + rowsPerCommit))
-          change(tx, escalationTables.notified.at(conversationId, seq, id));
+      const places = accountIds
+        .slice(at, at + rowsPerCommit)
+        .map((id) => escalationTables.notified.at(conversationId, seq, id));
+      const commit = transact(this.store, async (tx) => {
+        await change(tx, places);
         tx.useReserve();
       });
       commits.push(commit);

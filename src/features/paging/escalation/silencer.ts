@@ -66,11 +66,15 @@ export class Silencer {
       (id) => !this.silencing.has(personKey(target, id)),
     );
     if (notified.length === 0) return true;
-    const audience = await this.parts.escalations.audience(target);
-    const waiting = new Set(audience?.recipients.map(({ accountId }) => accountId));
+    const waiting = await this.waitingFor(target);
     const ids = notified.filter((id) => !waiting.has(id));
     if (ids.length > 0) this.silence(target, ids);
     return true;
+  }
+
+  private async waitingFor(target: UrgentTarget): Promise<ReadonlySet<string>> {
+    const audience = await this.parts.escalations.audience(target);
+    return new Set(audience?.recipients.map(({ accountId }) => accountId));
   }
 
   private silence(target: UrgentTarget, ids: readonly string[]): void {
@@ -80,8 +84,10 @@ export class Silencer {
     const send = async (dispatch: Dispatch): Promise<void> =>
       this.parts.channels.silence(dispatch, target, own());
     const onEnd = async (): Promise<void> => {
-      await this.notified.remove(target, own());
+      await this.notified.remove(target, own(), async () => this.waitingFor(target));
       for (const id of own()) this.silencing.delete(personKey(target, id));
+      // The message may have ended since, for somebody whose row has stayed.
+      this.toSilence.set(urgentTag(target), target);
     };
     this.tasks.spawn(name, async () => this.parts.outbox.add({ kind: 'withdrawal', id: name, send, onEnd }));
   }

@@ -749,6 +749,9 @@ export type MessageArguments = {
   'notices.schedule-gap': { count: number };
   'notices.on-call-unreachable': { count: number };
   'notices.from': { time: string };
+  'log.sentences.shared-policy.create': { subject: string };
+  'log.sentences.shared-policy.edit': { subject: string };
+  'log.sentences.shared-policy.delete': { subject: string };
   'log.sentences.schedule.create': { subject: string };
   'log.sentences.schedule.edit': { subject: string };
   'log.sentences.schedule.delete': { subject: string };

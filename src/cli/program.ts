@@ -22,6 +22,7 @@ import { addTransferCommands } from './commands/data/export-import.js';
 import { addEncryptionCommands } from './commands/encryption/encryption.js';
 import { addGroupCommands } from './commands/groups/group.js';
 import { addReportCommand } from './commands/groups/report.js';
+import { addSharedPolicyCommands } from './commands/groups/shared-policies.js';
 import { addChatCommand } from './commands/live/chat.js';
 import { addWatchCommand } from './commands/live/watch.js';
 import { addConversationCommands } from './commands/messages/conversation.js';
@@ -138,6 +139,7 @@ export function createProgram(output: { readonly json: boolean }): Command {
   addTeamCommands(program);
   addEscalationCommand(program);
   const oncall = addOnCallCommands(program);
+  addSharedPolicyCommands(oncall);
   addOnCallFileCommands(oncall);
   addOnCallImportCommand(oncall);
   addIncidentCommands(program);

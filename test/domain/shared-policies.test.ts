@@ -110,7 +110,7 @@ it("warns a channel's owners when an edit names somebody who can't read it, and 
       stages: [{ reach: 'phone', people: [{ username: 'eve', outside: true }, { username: 'cat' }] }],
     },
   ]);
-  await chat.members.add(ann, { conversationId: id, usernames: ['eve'] });
+  await chat.groups.addMembers(ann, { conversationId: id, usernames: ['eve'], allHistory: false });
   await expect.poll(warned).toBe('');
 });
 

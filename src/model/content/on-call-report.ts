@@ -1,4 +1,4 @@
-// The report of people's time on call and pages (docs/user/on-call.md#the-report). Times are milliseconds since 1970.
+// The report of people's time on call and pages (docs/user/on-call.md#report-hours-and-pages). Times are milliseconds since 1970.
 
 /** The longest period. */
 export const maxReportDays = 366;

@@ -34,7 +34,7 @@ export function withRuleOptions(command: Command, { hooks }: { readonly hooks: b
     .option(
       '--step <step>',
       `a delay, then the people or teams to notify, such as '5m ann @oncall'; add next:SCHEDULE for the person whose turn comes next, or +email to send email${hooks ? ', or hook:ID to call a webhook' : ''}; repeat this option for each step`,
-      (text, previous: readonly EscalationStep[] = []) => [...previous, parseStep(text)],
+      (text, previous: readonly EscalationStep[] | undefined) => [...(previous ?? []), parseStep(text)],
     )
     .option(
       '--repeat-steps <count>',

@@ -9,7 +9,6 @@ import { iso } from '../../json/iso-time.js';
 import { table } from '../../output/lines.js';
 import { withServerOptions } from '../../session/admin-session.js';
 import { examples } from '../../session/command.js';
-import { addSharedPolicyCommands } from '../groups/shared-policies.js';
 import { addEditCommands } from './edit-commands.js';
 import { scheduleCommand, timesIn, withOnCall } from './on-call-command.js';
 import { addPersonalOnCallCommands } from './personal-commands.js';
@@ -41,7 +40,6 @@ export function addOnCallCommands(program: Command): Command {
   addReadCommands(oncall);
   addEditCommands(oncall);
   addOverrideCommands(oncall);
-  addSharedPolicyCommands(oncall);
   addPersonalOnCallCommands(oncall);
   addReportCommand(oncall);
   return oncall;

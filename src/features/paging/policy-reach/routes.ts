@@ -52,7 +52,10 @@ export const policyReachRoutes: Routes<Services> = [
         call.chat.policyPreviews.get(
           caller,
           conversationId,
-          policy?.shared ? policy.shared : policy && decodePolicy(policy).steps,
+          policy &&
+            (policy.shared === undefined || policy.shared === ''
+              ? decodePolicy(policy).steps
+              : policy.shared),
         ),
       );
       return { reach: encodePolicyReach(reach) };

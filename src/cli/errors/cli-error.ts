@@ -19,7 +19,7 @@ export const statusMeanings: readonly (readonly [number, string])[] = [
   [exitStatus.unreachable, 'no server is reachable, or none can handle the request right now'],
   [exitStatus.notLoggedIn, 'not signed in'],
   [exitStatus.execFailed, 'watch --stop-on-failure: the --exec command failed'],
-  [exitStatus.incomplete, "backup, export: uploads are missing; imports: messages or shifts don't match"],
+  [exitStatus.incomplete, "backup, export: uploads are missing; imports: something doesn't match"],
   [exitStatus.unacknowledged, 'send --wait: the urgent message ended without an acknowledgment'],
   [exitStatus.timedOut, 'send --wait: --timeout expired'],
   [exitStatus.interrupted, 'interrupted'],

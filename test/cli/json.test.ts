@@ -188,6 +188,11 @@ it('every command prints one object a line with --json, and nothing else', async
   await walkHere('oncall policy set', ['production', '--step', '0s ann'], shared);
   await walkHere('oncall policy show', ['production'], shared);
   await walkHere('oncall policy list', [], shared);
+  const [onCallFile] = await walkHere('oncall export', [], ['version', 'policies']);
+  await walkHere('oncall apply', ['-'], ['type', 'changes', 'applied'], JSON.stringify(onCallFile));
+  await walkHere('oncall token create', ['github'], ['on_call_token', 'token']);
+  await walkHere('oncall token list', [], ['on_call_token']);
+  await walkHere('oncall token revoke', ['github'], ['revoked']);
   await walkHere('oncall policy delete', ['production', '--yes'], ['deleted']);
   const [urgent] = objects((await people.cat.run(['--json', 'send', 'ann', '--urgent', 'Fire'])).out);
   await walkHere('urgent list', [], [...message, 'content']);
@@ -610,6 +615,7 @@ it('every command prints one object a line with --json, and nothing else', async
     'edit',
     'add-layer',
     'remove-layer',
+    'cancel-change',
     'delete',
     'override',
     'remove-override',
@@ -619,6 +625,8 @@ it('every command prints one object a line with --json, and nothing else', async
     'report',
   ])
     walked.add(`oncall ${verb}`);
+  // on-call-import.test.ts has its object.
+  walked.add('oncall import');
   const all = allNodes(commandTree(createProgram({ json: false })));
   const commands = all.filter(
     ({ path, children, name }) => path !== '' && children.length === 0 && name !== 'help',

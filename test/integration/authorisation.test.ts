@@ -451,7 +451,7 @@ const rules: Record<string, Rule> = {
     request: (_, conversationId) => ({ conversationId, seq: 1n, mark: 1 }),
   },
   'holdfast.v1.IncidentService.GetIncident': {
-    may: { ...members, member: 'NotFound INCIDENT_NOT_FOUND' },
+    may: members,
     request: (_, conversationId) => ({ conversationId }),
   },
   'holdfast.v1.IncidentService.ListIncidentTimeline': {

@@ -75,9 +75,8 @@ export class IncidentClient extends ServiceClient {
 
   /** Undefined for an ordinary channel, and on a server without incidents. */
   async get(conversationId: string, options: RequestOptions = {}): Promise<Incident | undefined> {
-    const isNone = (error: unknown): boolean =>
-      isUnknownMethod(error) || hasReason('INCIDENT_NOT_FOUND')(error);
-    return unless(isNone, this.require(conversationId, options));
+    const reply = await unless(isUnknownMethod, this.repeat(rpc.getIncident, { conversationId }, options));
+    return reply?.incident && decodeIncident(reply.incident);
   }
 
   /** One page, which can be empty even if more follow. Unresolved incidents come first. */
@@ -191,7 +190,9 @@ export class IncidentClient extends ServiceClient {
   }
 
   private async require(conversationId: string, options: RequestOptions): Promise<Incident> {
-    return decodeIncident((await this.repeat(rpc.getIncident, { conversationId }, options)).incident);
+    const { incident } = await this.repeat(rpc.getIncident, { conversationId }, options);
+    if (!incident) throw new ClientError(Code.NotFound, 'INCIDENT_NOT_FOUND', t('incidentClient.notFound'));
+    return decodeIncident(incident);
   }
 
   private async register(

@@ -297,8 +297,6 @@ export class Person {
     if (failedCall && text.includes(' 401 ') && url.endsWith('/ListSessions')) return;
     // The page asks once whether the service makes previews of links.
     if (failedCall && text.includes(' 400 ') && url.endsWith('/GetLinkPreview')) return;
-    // The page asks once whether a channel is an incident.
-    if (failedCall && text.includes(' 404 ') && url.endsWith('/GetIncident')) return;
     const complaint = `${type}: ${text} (${url})`;
     if (!this.foreseen?.test(complaint)) this.complaints.push(complaint);
   }

@@ -619,6 +619,8 @@ export const GetIncidentRequestSchema: GenMessage<GetIncidentRequest> = /*@__PUR
  */
 export type GetIncidentResponse = Message<"holdfast.v1.GetIncidentResponse"> & {
   /**
+   * Unset for an ordinary conversation.
+   *
    * @generated from field: holdfast.v1.Incident incident = 1;
    */
   incident?: Incident | undefined;
@@ -931,7 +933,7 @@ export const IncidentService: GenService<{
     output: typeof MarkIncidentMessageResponseSchema;
   },
   /**
-   * Returns an incident. Fails with INCIDENT_NOT_FOUND for an ordinary channel.
+   * Returns a conversation's incident, if it has one.
    *
    * @generated from rpc holdfast.v1.IncidentService.GetIncident
    */

@@ -39,11 +39,18 @@ export class IncidentReader {
   constructor(private readonly core: Pick<Core, 'context' | 'accesses' | 'usernames' | 'views'>) {}
 
   async get(caller: Caller, id: string): Promise<Incident> {
+    const incident = await this.find(caller, id);
+    if (!incident) throw new ChatError(incidentReasons.INCIDENT_NOT_FOUND);
+    return incident;
+  }
+
+  /** Undefined for an ordinary conversation. */
+  async find(caller: Caller, id: string): Promise<Incident | undefined> {
     checkConversationId(id);
     const [found] = isGroupId(id) ? await this.visible(caller, [id]) : [];
     if (found) return this.show(caller, found);
     await this.core.accesses.require(caller, id, previewFor(caller));
-    throw new ChatError(incidentReasons.INCIDENT_NOT_FOUND);
+    return undefined;
   }
 
   /** Those that the caller is in, can join or can preview, in the same order. `alert`: only if it is attached. */

@@ -80,9 +80,10 @@ export const incidentRoutes: Routes<Services> = [
     return {};
   }),
 
-  unary(method.getIncident, 'read', reading, async (call, { conversationId }, caller) => ({
-    incident: encodeIncident(await call.chat.incidents.get(caller, conversationId)),
-  })),
+  unary(method.getIncident, 'read', reading, async (call, { conversationId }, caller) => {
+    const incident = await call.chat.incidents.find(caller, conversationId);
+    return incident ? { incident: encodeIncident(incident) } : {};
+  }),
 
   unary(method.listIncidentTimeline, 'read', reading, async (call, request, caller) => {
     const { items, nextPageToken } = await call.limits.list(caller.accountId, async () =>

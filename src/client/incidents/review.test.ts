@@ -123,6 +123,18 @@ it("says which messages can't be decrypted or trusted", () => {
   expect(review).toContain('ben · Sender not confirmed\n  > Pay');
 });
 
+it("names a message's files once", () => {
+  const files = [{ name: 'p99_*.png' }] as unknown as NonNullable<Message['files']>;
+  const messages = [said('ben', 'See here', { files }), said('ann', 'p99', { files, withoutText: true })];
+  const review = reviewOf(
+    incident,
+    messages.map((one) => marked(one)),
+    options,
+  );
+  expect(review).toContain('ben · p99\\_\\*.png\n  > See here');
+  expect(review).toContain('- [ ] See here (ben · p99\\_\\*.png)\n- [ ] p99 (ann)');
+});
+
 it("is in the user's language", () => {
   incidentMessages.use('de', german);
   onTestFinished(() => void incidentMessages.use('en', {}));

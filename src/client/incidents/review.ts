@@ -27,7 +27,12 @@ export function reviewOf(
   options: ReviewOptions,
 ): string {
   const timeline = momentsOf(entries).map(({ time, who, what, message }) => {
-    const line = [`**${zonedText(time, options.timeZone)}**`, literal(who), literal(what), doubtOf(message)];
+    const line = [
+      `**${zonedText(time, options.timeZone)}**`,
+      literal(who),
+      literal(what),
+      ...notesOn(message),
+    ];
     return `- ${line.filter(Boolean).join(' · ')}${message ? `\n${quoted(message)}` : ''}`;
   });
   const followUps = entries.flatMap((entry) =>
@@ -82,7 +87,7 @@ function quoted(message: Message): string {
 
 function followUp(message: Message): string {
   const text = textOf(message);
-  const notes = [literal(senderText(message)), doubtOf(message)].filter(Boolean);
+  const notes = [literal(senderText(message)), ...notesOn(message)].filter(Boolean);
   return `- [ ] ${literal(plainTextOf(text, text.length))} (${notes.join(' · ')})`;
 }
 
@@ -90,7 +95,9 @@ function textOf(message: Message): string {
   return unreadable.includes(message.encryption) ? t('incidentClient.entry.unreadable') : message.text;
 }
 
-function doubtOf(message: Message | undefined): string {
+/** As Markdown: the files that the text doesn't name, and any doubt about the sender. */
+function notesOn(message: Message | undefined): readonly string[] {
+  const files = message?.withoutText ? [] : (message?.files ?? []);
   const isDoubtful = ['unconfirmed', 'untrusted', 'diverged'].includes(message?.encryption ?? '');
-  return isDoubtful ? t('incidentClient.entry.unconfirmed') : '';
+  return [...files.map(({ name }) => literal(name)), isDoubtful ? t('incidentClient.entry.unconfirmed') : ''];
 }

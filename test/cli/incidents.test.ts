@@ -25,8 +25,8 @@ it('runs an incident from an alert to its review', async () => {
   expect(await ann.says(`incident declare Checkout down --severity critical --alert ${from}`)).toContain(
     `Declared the public incident "Checkout down" in '${name}'.`,
   );
-  expect(await ben.says(`incident declare Other --private --alert ${from}`)).toContain(
-    'It is public, not private',
+  expect(await ben.says(`incident declare Other --private --with cleo --alert ${from}`)).toMatch(
+    /It is public, not private[^]*Nobody else was added/,
   );
   expect(await cleo.says(`incident show ${name}`)).toMatch(/Lead: +ann/);
 

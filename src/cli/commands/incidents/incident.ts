@@ -135,6 +135,8 @@ async function declare(
     );
   else if (incident.visibility === 'encrypted')
     output.note("Its messages are encrypted, but its title isn't.");
+  if (existing && declaration.usernames.length > 0)
+    output.note('Nobody else was added, because --with only applies to a new incident.');
   output.note(`To get help: ${output.commandLine(`incident page ${nameOf(incident)} NAME`)}`);
 }
 

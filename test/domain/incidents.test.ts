@@ -260,6 +260,33 @@ it('refuses changes in an archived channel, and reminds nobody', async () => {
   expect(await declare(ann, { alert })).toMatchObject({ existing: false });
 });
 
+it('lists an archived incident with the resolved ones until its channel is reopened', async () => {
+  const { chat, clock, ann, id, alert, change, declare, listed } = await start();
+  clock.now += 1_000;
+  const later = await declare(ann);
+  await change(ann, later.id, { status: 'resolved' });
+  const lists = async () =>
+    Promise.all([{}, { unresolved: true }, { unresolved: true, alert }].map(async (one) => listed(ann, one)));
+  await chat.groupAdministration.setReadOnly(operator, { conversationId: id }, true);
+  expect(await lists()).toEqual([[later.id, id], [], []]);
+  await chat.groupAdministration.setReadOnly(operator, { conversationId: id }, false);
+  expect(await lists()).toEqual([[id, later.id], [id], [id]]);
+});
+
+it('keeps an imported page a page when somebody resolves it', async () => {
+  const { chat: before, store, clock, ben, id, page } = await start();
+  const target = await page('help @ben');
+  await before.urgent.acknowledge(ben, target);
+  const copy = await openStore();
+  await importText(copy, await exportText(store));
+  const { chat } = await startChat({ store: copy, clock, isMyTurn });
+  const ann = await login(chat, 'ann');
+  await chat.urgent.resolve(ann, target);
+  expect((await chat.urgent.get(ann, target)).urgent.state).toBe('resolved');
+  expect((await incidentCalls(chat).timeline(ann, id)).at(-1)).toMatchObject({ type: 'page' });
+  expect((await chat.alertLists.history(ann, firstPage)).statistics?.count).toBe(1);
+});
+
 it('can be resolved, exported and imported at its limits', async () => {
   const { chat, store, ann, id, ops, change, post, send, timeline } = await start();
   const { seq } = await post('one more');

@@ -22,6 +22,16 @@ export type PageRecord = {
   readonly requests: readonly string[];
 };
 
+/** For a message that was imported, or sent before schema 7. No opening of it had this many attempts. */
+export const untracked: PageRecord = {
+  lastAttempt: 100,
+  teams: [],
+  pageAgainSeconds: 0,
+  pagesLeft: 0,
+  isPersonal: false,
+  requests: [],
+};
+
 /** 0: it hasn't happened. */
 export type HistoryRecord = { readonly acknowledgeTime: Time; readonly resolveTime: Time };
 

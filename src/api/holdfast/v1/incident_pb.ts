@@ -691,7 +691,7 @@ export const ListIncidentTimelineResponseSchema: GenMessage<ListIncidentTimeline
  */
 export type ListIncidentsRequest = Message<"holdfast.v1.ListIncidentsRequest"> & {
   /**
-   * Leaves out resolved incidents.
+   * Leaves out resolved incidents, and those whose channel is archived.
    *
    * @generated from field: bool unresolved = 1;
    */

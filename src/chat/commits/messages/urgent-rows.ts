@@ -5,7 +5,7 @@ import type { UrgentState } from '../../../model/content/urgent.js';
 import type { Time } from '../../context/types.js';
 import { ChatError } from '../../errors/chat-error.js';
 import { urgentIn } from '../../message-log/message-content.js';
-import { historyOf, unresolvedSince } from '../../tables/alert-tables.js';
+import { historyOf, unresolvedSince, untracked } from '../../tables/alert-tables.js';
 import type { PageRecord } from '../../tables/alert-tables.js';
 import type { StoredUrgent } from '../../tables/stored-content.js';
 import { tables } from '../../tables/tables.js';
@@ -27,16 +27,6 @@ export type UrgentBase = {
 const phaseFields = ['endedBy', 'endTime', 'snoozed', 'reopenTime'];
 /** People whom one entry of the timeline names. */
 const maxNamed = 10;
-
-/** For a message that was imported, or sent before schema 7. No opening of it had this many attempts. */
-const untracked: PageRecord = {
-  lastAttempt: 100,
-  teams: [],
-  pageAgainSeconds: 0,
-  pagesLeft: 0,
-  isPersonal: false,
-  requests: [],
-};
 
 /** The rows of urgent messages as one commit sees them. Keeps the other rows in step with a message's summary. */
 export class UrgentRows {

@@ -19,6 +19,7 @@ import { updateIntervals } from '../../../model/content/incidents.js';
 import type { Declaration, Declared, IncidentSeverity } from '../../../model/content/incidents.js';
 import { clientIdPattern } from '../../../model/limits.js';
 import { putActive, putLink } from './incident-index.js';
+import { isOngoing } from './incident-reader.js';
 import type { IncidentReader } from './incident-reader.js';
 import { incidentReasons } from './reasons.js';
 import { incidentTables } from './tables.js';
@@ -169,7 +170,7 @@ export class Declarations {
           }
           const ids = others.map(({ parts }) => parts[2]);
           const [oldest] = (await this.reader.visible(caller, ids, alert))
-            .filter(({ record, group }) => record.status !== 'resolved' && !group.readOnly)
+            .filter(isOngoing)
             .sort((a, b) => a.record.declareTime - b.record.declareTime);
           if (oldest) return { id: oldest.id, existing: true };
           putLink(tx, alert, id, now());

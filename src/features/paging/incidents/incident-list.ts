@@ -6,6 +6,7 @@ import { Pagination } from '../../../chat/pagination/pagination.js';
 import { read, readRows } from '../../../chat/store-access/read-rows.js';
 import { isReadable } from '../../../chat/tables/readable-ranges.js';
 import type { AlertReference, Incident } from '../../../model/content/incidents.js';
+import { isOngoing } from './incident-reader.js';
 import type { IncidentReader, Visible } from './incident-reader.js';
 import { incidentTables } from './tables.js';
 
@@ -17,7 +18,7 @@ export type IncidentQuery = PageRequest & {
 };
 
 /** The list descends by it. */
-type Position = readonly [isUnresolved: number, declareTime: number, id: string];
+type Position = readonly [isOngoing: number, declareTime: number, id: string];
 
 /** Rows of `past` in one read. */
 const batch = 100;
@@ -38,13 +39,12 @@ export class IncidentList {
     );
     const { position, size } = pagination;
     const isWanted = (one: Visible): boolean =>
-      (!unresolved || one.record.status !== 'resolved') &&
-      (!position || compare(positionOf(one), position) < 0);
+      (!unresolved || isOngoing(one)) && (!position || compare(positionOf(one), position) < 0);
     const ids = alert
       ? await this.linked(caller, alert)
       : (await readRows(this.core.context.store, active.range())).map(({ parts: [id] }) => id);
     const found = (await this.reader.visible(caller, ids, alert)).filter(isWanted);
-    const unresolvedCount = found.filter(({ record }) => record.status !== 'resolved').length;
+    const unresolvedCount = found.filter(isOngoing).length;
     if (!alert && !unresolved) {
       const known = new Set(ids);
       const more = await this.past(caller, position, size + 1 - unresolvedCount, (one) => {
@@ -92,8 +92,8 @@ export class IncidentList {
   }
 }
 
-function positionOf({ id, record }: Visible): Position {
-  return [Number(record.status !== 'resolved'), record.declareTime, id];
+function positionOf(one: Visible): Position {
+  return [Number(isOngoing(one)), one.record.declareTime, one.id];
 }
 
 function compare(a: Position, b: Position): number {

@@ -2,6 +2,7 @@
 import type { Core } from '../../../chat/chat-host.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { read } from '../../../chat/store-access/read-rows.js';
+import { untracked } from '../../../chat/tables/alert-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { isBot } from '../../../model/bots.js';
 import type { UrgentTarget } from '../../../model/content/urgent.js';
@@ -39,16 +40,19 @@ export async function pagesAmong<T extends UrgentTarget>(
     store,
     all.map(({ conversationId, seq }) => tables.alert.at(conversationId, seq)),
   );
-  // An imported message has no `alert` row. Only then the message is read, which can be in a pack.
+  // An imported message has no `alert` row, or one that guesses. Only then the message is read, which can be in a pack.
+  const known = alerts.map((row) =>
+    row && (row.record.isPersonal || row.record.lastAttempt < untracked.lastAttempt) ? row.record : undefined,
+  );
   const messages = await read(
     store,
-    all.map(({ conversationId, seq }, i) => (alerts[i] ? undefined : tables.message.at(conversationId, seq))),
+    all.map(({ conversationId, seq }, i) => (known[i] ? undefined : tables.message.at(conversationId, seq))),
   );
   const senders = await read(
     store,
     messages.map((row) => row && tables.person.at(row.parts[0], row.record.sender)),
   );
-  return all.filter((_, i) => alerts[i]?.record.isPersonal ?? !isBot(senders[i]?.record.username ?? ''));
+  return all.filter((_, i) => known[i]?.isPersonal ?? !isBot(senders[i]?.record.username ?? ''));
 }
 
 /** Cancels the pages up to a message number that ring, or that will ring again. */

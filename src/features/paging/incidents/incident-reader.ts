@@ -28,9 +28,14 @@ export type Visible = {
 /** Channels whose rows share one snapshot. */
 const together = 100;
 
+/** Unresolved, and not archived. Nobody can resolve an archived incident, so it must not wait for that. */
+export function isOngoing({ record, group }: Pick<Visible, 'record' | 'group'>): boolean {
+  return record.status !== 'resolved' && !group.readOnly;
+}
+
 /** Undefined if nobody is reminded. */
 export function updateDueTime(record: IncidentRecord, group: GroupRecord): Time | undefined {
-  if (record.status === 'resolved' || record.intervalSeconds === 0 || group.readOnly) return undefined;
+  if (!isOngoing({ record, group }) || record.intervalSeconds === 0) return undefined;
   return record.updateTime + record.intervalSeconds * 1_000;
 }
 

@@ -72,10 +72,12 @@ it('keeps a private incident private, and lets deleted text go from its header a
   await ann.open('update');
   const update = dialog.getByLabel(t('incidents.update'), { exact: true });
   await update.fill('Rotating the zebra key');
+  const announce = dialog.getByRole('button', named('incidents.postAndAnnounce'));
+  expect(await announce.count()).toBe(0);
   await dialog.getByLabel(t('incidents.announceIn')).selectOption(ops.id);
   const announcement = dialog.getByLabel(t('incidents.announcement'), { exact: true });
   expect(await announcement.inputValue()).toBe('');
-  expect(await dialog.locator('[type=submit]').isDisabled()).toBe(true);
+  expect(await announce.isDisabled()).toBe(true);
   await announcement.fill('Sign-in may be slow');
   person.nodesFail = true;
   const recover = await person.intercept('ChangeIncident', { outcome: { code: Code.FailedPrecondition } });

@@ -198,7 +198,6 @@ function DeclareForm({ request, context: { unresolved, paged } }: DeclareFormPro
         <>
           <TextField
             label={t('incidents.title')}
-            hint={t('incidents.titleNotEncrypted')}
             dir="auto"
             autoComplete="off"
             autoFocus={hasKeys()}
@@ -219,6 +218,7 @@ function DeclareForm({ request, context: { unresolved, paged } }: DeclareFormPro
             options={offered.map((one) => [one, visibilityText(one)])}
             onValue={setVisibility}
           />
+          {visibility === 'encrypted' && <Notice look="warn">{t('incidents.titleNotEncrypted')}</Notice>}
           {offered.indexOf(visibility) < offered.indexOf(source) && (
             <Notice look="warn">{t('incidents.moreOpen')}</Notice>
           )}

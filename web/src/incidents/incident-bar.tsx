@@ -59,10 +59,11 @@ export function IncidentBar({ conversationId }: { readonly conversationId: strin
 function Bar({ incident, isOutdated }: IncidentProps & { readonly isOutdated: boolean }): ReactNode {
   const { nameOf } = usePeople();
   const now = useMinute();
+  const tone = severityTone(incident);
   return (
-    <section className={styles.bar} aria-label={t('incidents.incident')}>
+    <section className={styles.bar} data-tone={tone} aria-label={t('incidents.incident')}>
       <div className={styles.facts}>
-        <StatusLabel tone={severityTone(incident)}>{severityText(incident.severity)}</StatusLabel>
+        <StatusLabel tone={tone}>{severityText(incident.severity)}</StatusLabel>
         <strong data-status={incident.status}>{statusText(incident.status)}</strong>
         <span className={styles.details}>
           <span>
@@ -76,13 +77,14 @@ function Bar({ incident, isOutdated }: IncidentProps & { readonly isOutdated: bo
           </span>
         </span>
       </div>
-      <Actions incident={incident} />
+      <Actions incident={incident} isUpdateDue={isOverdue(incident, now)} />
       <LatestUpdate {...{ incident, now, isOutdated }} />
     </section>
   );
 }
 
-function Actions({ incident: { conversationId, status, joined } }: IncidentProps): ReactNode {
+function Actions({ incident, isUpdateDue }: IncidentProps & { readonly isUpdateDue: boolean }): ReactNode {
+  const { conversationId, status, joined } = incident;
   const isNarrow = useNarrow();
   const item = (kind: IncidentAction): MenuItem => {
     const Icon = actionIcons[kind];
@@ -96,18 +98,22 @@ function Actions({ incident: { conversationId, status, joined } }: IncidentProps
   const isResolved = status === 'resolved';
   const ofMember: readonly IncidentAction[] = isResolved
     ? ['review', 'timeline', 'edit', 'reopen']
-    : ['update', 'page', 'timeline', 'edit', 'resolve'];
+    : ['update', 'timeline', 'page', 'edit', 'resolve'];
   const all = joined ? ofMember : ofMember.filter((kind) => kind === 'review' || kind === 'timeline');
-  const buttons = all.slice(0, isNarrow ? 1 : isResolved ? 2 : 3);
+  const buttons = all.slice(0, isNarrow || isResolved ? 2 : 3);
   const rest = all.slice(buttons.length);
   return (
     <div className={styles.actions}>
-      {buttons.map(item).map(({ label, icon, onSelect }) => (
-        <Button key={label} onClick={onSelect}>
-          {!isNarrow && icon}
-          {label}
-        </Button>
-      ))}
+      {buttons.map((kind) => {
+        const { label, icon, onSelect } = item(kind);
+        const look = kind === 'update' && isUpdateDue ? 'main' : 'quiet';
+        return (
+          <Button key={kind} className={styles.action} look={look} onClick={onSelect}>
+            {!isNarrow && icon}
+            {label}
+          </Button>
+        );
+      })}
       {rest.length > 0 && (
         <MenuButton
           className={iconButton.button}
@@ -127,6 +133,7 @@ function LatestUpdate({ incident, now, isOutdated }: LatestUpdateProps): ReactNo
   const { nameOf } = usePeople();
   const { latestUpdate: update } = incident;
   const warning = isOutdated ? t('incidents.outdated') : isOverdue(incident, now) && t('incidents.overdue');
+  if (!update && !warning && incident.status === 'resolved') return null;
   return (
     <p className={styles.update}>
       {warning && (

@@ -12,7 +12,7 @@ type Page = Extract<IncidentEntry, { readonly type: 'page' }>;
 const signs = { answered: CheckIcon, ringing: ClockIcon, nobody: WarningIcon, missed: CloseIcon };
 const unanswered = {
   ringing: 'alerts.paging',
-  nobody: 'urgent.state.nobody',
+  nobody: 'incidents.unreachable',
   missed: 'urgent.state.open',
 } as const;
 

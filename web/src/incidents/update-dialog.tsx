@@ -66,6 +66,7 @@ export function UpdateDialog({ kind, incident, entries, reload }: UpdateDialogPr
   return (
     <FormDialog
       title={t(`incidents.actions.${kind}`)}
+      confirm={t(announces && needsText ? 'incidents.postAndAnnounce' : `incidents.actions.${kind}`)}
       isReady={(hasText || !needsText) && (isPublic || !announces || announced.trim() !== '')}
       action={action}
       onSubmit={() => void action.run(post)}

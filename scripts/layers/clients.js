@@ -2,7 +2,7 @@ import { sourceAliases } from '../client-aliases.js';
 
 /** @type {import('../import-rules.js').Layers} */
 export const layers = {
-  'src/model': [['content', 'i18n', 'markup'], ['.'], ['importing', 'quiet', 'search', 'slack']],
+  'src/model': [['content', 'i18n', 'markup'], ['.'], ['importing', 'incidents', 'quiet', 'search', 'slack']],
   // The files are the library's entry points.
   'src/client': [
     ['types.ts'],

@@ -12,7 +12,9 @@ it('has a registered feature for each folder', () => {
 });
 
 it('announces exactly the lists that the API has a flag for', () => {
-  const lists = new Set(allTables.flatMap(({ changeEvent }) => changeEvent?.list ?? []));
+  // A conversation's members get an event of its own instead of a flag.
+  const personal = allTables.filter(({ changeEvent }) => !changeEvent?.members);
+  const lists = new Set(personal.flatMap(({ changeEvent }) => changeEvent?.list ?? []));
   const flags = PersonalChangedSchema.fields.filter(({ fieldKind }) => fieldKind === 'scalar');
   expect([...lists].sort()).toEqual(['blocks', ...flags.map(({ localName }) => localName)].sort());
 });

@@ -5,7 +5,7 @@ import { partitions } from '../../src/chat/tables/partitions.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import { incidentTables } from '../../src/features/paging/incidents/tables.js';
 import { noticeTables } from '../../src/features/paging/notices/tables.js';
-import { incidentLimits } from '../../src/model/content/incidents.js';
+import { incidentLimits } from '../../src/model/incidents/incident.js';
 import { backupText, restoreText } from '../testkit/data/backup.js';
 import { bodyOf, exportText, importText, openStore, sealed } from '../testkit/data/transfer.js';
 import { operator, reasonOf } from '../testkit/domain/admin.js';

@@ -66,7 +66,7 @@ const limits = {
     ['Characters in a reminder', 'maxReminderText'],
   ],
   'src/model/notice.ts': [['Notices per person', 'maxNotices']],
-  'src/model/content/incidents.ts': [
+  'src/model/incidents/incident.ts': [
     ['Changes, updates and added messages in an incident', 'incidentLimits.entries'],
     ['Alerts attached to an incident', 'incidentLimits.alerts'],
   ],

@@ -6,7 +6,7 @@ import type {
   IncidentSeverity,
   IncidentStatus,
   IncidentVisibility,
-} from '../../model/content/incidents.js';
+} from '../../model/incidents/incident.js';
 import { isEncrypted } from '../../model/content/encryption.js';
 import { Names } from '../../wire/names.js';
 import { decodeMessage } from '../codec/decode.js';

@@ -1,5 +1,5 @@
 import { isBot } from '../../model/bots.js';
-import type { Incident, IncidentEntry } from '../../model/content/incidents.js';
+import type { Incident, IncidentEntry } from '../../model/incidents/incident.js';
 import type { Time } from '../types.js';
 
 export type IncidentFigures = {

@@ -10,7 +10,7 @@ import type {
   IncidentMark,
   IncidentSeverity,
   IncidentStatus,
-} from '../../model/content/incidents.js';
+} from '../../model/incidents/incident.js';
 import type { ChatClient } from '../chat-client.js';
 import { ClientError } from '../client-error.js';
 import type { Encryption } from '../encryption/encryption.js';
@@ -33,7 +33,7 @@ import type { IncidentPage } from './page-responders.js';
 import { PartlyDone, hasReason, laterStep } from './partly-done.js';
 import { t } from './texts.js';
 
-export * from '../../model/content/incidents.js';
+export * from '../../model/incidents/incident.js';
 export { PartlyDone };
 export type { IncidentPage };
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import type { Incident } from '../../model/content/incidents.js';
+import type { Incident } from '../../model/incidents/incident.js';
 import { mentionedIn } from '../../model/markup/mentions.js';
 import { plainTextOf } from '../../model/markup/plain-text.js';
 import { announcementText, changeText, declarationText, pageText, withoutMentions } from './messages.js';

@@ -1,5 +1,5 @@
 // The markup of the messages that the library writes. Only a new lead and the people in a page are ever mentioned.
-import type { Incident, IncidentChange } from '../../model/content/incidents.js';
+import type { Incident, IncidentChange } from '../../model/incidents/incident.js';
 import { literal, withEscapes } from '../../model/markup/literal-text.js';
 import { locatedNodes } from '../../model/markup/markup-node.js';
 import { mentionedIn, named } from '../../model/markup/mentions.js';

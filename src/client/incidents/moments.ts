@@ -1,4 +1,4 @@
-import type { IncidentEntry } from '../../model/content/incidents.js';
+import type { IncidentEntry } from '../../model/incidents/incident.js';
 import { memberText, namesText, senderText } from '../display-text/people-text.js';
 import type { Message, Time } from '../types.js';
 import { changeTexts, t } from './texts.js';

@@ -1,5 +1,5 @@
 import { Code } from '@connectrpc/connect';
-import type { Incident } from '../../model/content/incidents.js';
+import type { Incident } from '../../model/incidents/incident.js';
 import { urgentLimits } from '../../model/content/urgent.js';
 import type { ChatClient } from '../chat-client.js';
 import { ClientError } from '../client-error.js';

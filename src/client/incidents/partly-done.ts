@@ -1,4 +1,4 @@
-import type { Incident } from '../../model/content/incidents.js';
+import type { Incident } from '../../model/incidents/incident.js';
 import { ClientError } from '../client-error.js';
 
 /**

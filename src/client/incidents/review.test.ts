@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest';
 import german from '../../../locales/incident-client/de.json' with { type: 'json' };
-import type { Incident, IncidentEntry } from '../../model/content/incidents.js';
+import type { Incident, IncidentEntry } from '../../model/incidents/incident.js';
 import type { Message } from '../types.js';
 import { incidentFigures } from './figures.js';
 import { reviewOf } from './review.js';

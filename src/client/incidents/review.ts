@@ -1,4 +1,4 @@
-import type { Incident, IncidentEntry } from '../../model/content/incidents.js';
+import type { Incident, IncidentEntry } from '../../model/incidents/incident.js';
 import { zonedText } from '../../model/content/on-call.js';
 import { parseMarkup } from '../../model/markup/parse-markup.js';
 import { plainTextOf } from '../../model/markup/plain-text.js';

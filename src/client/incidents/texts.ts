@@ -1,5 +1,5 @@
 import english from '../../../locales/incident-client/en.json' with { type: 'json' };
-import type { IncidentChange, IncidentSeverity, IncidentStatus } from '../../model/content/incidents.js';
+import type { IncidentChange, IncidentSeverity, IncidentStatus } from '../../model/incidents/incident.js';
 import { Translator } from '../../model/i18n/translator.js';
 
 /** Apart from `clientMessages`, to stay out of the web app's first page. English until a program calls `use`. */

@@ -5,7 +5,7 @@ import { tables } from '../../../chat/tables/tables.js';
 import { section } from '../../../export-format/export-part.js';
 import { ascends, conversationId, groupId, seq, time } from '../../../export-format/line-fields.js';
 import type { RowReader } from '../../../export-format/row-reader.js';
-import { incidentLimits, incidentSeverities, incidentStatuses } from '../../../model/content/incidents.js';
+import { incidentLimits, incidentSeverities, incidentStatuses } from '../../../model/incidents/incident.js';
 import type { NewEntry } from '../../../storage/kv/store.js';
 import { isInterval } from './incident-changes.js';
 import { incidentTables } from './tables.js';

@@ -13,13 +13,13 @@ import { transact } from '../../../chat/store-access/transaction.js';
 import type { Transaction } from '../../../chat/store-access/transaction.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { membersNamed } from '../../../chat/urgent/recipients.js';
-import { incidentLimits, updateIntervals } from '../../../model/content/incidents.js';
+import { incidentLimits, updateIntervals } from '../../../model/incidents/incident.js';
 import type {
   AlertReference,
   Incident,
   IncidentChange,
   IncidentMark,
-} from '../../../model/content/incidents.js';
+} from '../../../model/incidents/incident.js';
 import { clientIdPattern } from '../../../model/limits.js';
 import { putActive, putLink } from './incident-index.js';
 import type { IncidentJob } from './incident-job.js';

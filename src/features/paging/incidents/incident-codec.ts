@@ -12,7 +12,7 @@ import type {
   IncidentSeverity,
   IncidentStatus,
   IncidentVisibility,
-} from '../../../model/content/incidents.js';
+} from '../../../model/incidents/incident.js';
 import { decodeSeq } from '../../../rpc/codec/decode.js';
 import { encodeMessage } from '../../../rpc/codec/encode.js';
 import { Names } from '../../../wire/names.js';

@@ -4,7 +4,7 @@ import { readRow, readRows } from '../../../chat/store-access/read-rows.js';
 import { deleteRows, transact } from '../../../chat/store-access/transaction.js';
 import type { Transaction } from '../../../chat/store-access/transaction.js';
 import type { Time } from '../../../chat/context/types.js';
-import type { AlertReference } from '../../../model/content/incidents.js';
+import type { AlertReference } from '../../../model/incidents/incident.js';
 import type { Store } from '../../../storage/kv/store.js';
 import { incidentTables } from './tables.js';
 

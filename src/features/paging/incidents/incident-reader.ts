@@ -12,7 +12,7 @@ import type { GroupRecord } from '../../../chat/tables/group-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { membersNumbered } from '../../../chat/urgent/recipients.js';
 import { isEncrypted } from '../../../model/content/encryption.js';
-import type { AlertReference, Incident } from '../../../model/content/incidents.js';
+import type { AlertReference, Incident } from '../../../model/incidents/incident.js';
 import { incidentReasons } from './reasons.js';
 import { incidentTables } from './tables.js';
 import type { IncidentRecord } from './tables.js';

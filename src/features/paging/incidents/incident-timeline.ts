@@ -7,7 +7,7 @@ import { Pagination } from '../../../chat/pagination/pagination.js';
 import { read, readRow, readRows } from '../../../chat/store-access/read-rows.js';
 import type { RowOf } from '../../../chat/tables/table.js';
 import { tables } from '../../../chat/tables/tables.js';
-import type { IncidentEntry } from '../../../model/content/incidents.js';
+import type { IncidentEntry } from '../../../model/incidents/incident.js';
 import { firstAcknowledgement } from '../../../model/content/urgent-actions.js';
 import { pagesAmong } from './incident-pages.js';
 import type { IncidentReader } from './incident-reader.js';

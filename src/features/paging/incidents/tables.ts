@@ -2,8 +2,8 @@ import type { Time } from '../../../chat/context/types.js';
 import { keyIn } from '../../../chat/tables/partitions.js';
 import { defineRecord, kinds } from '../../../chat/tables/record.js';
 import { defineTable } from '../../../chat/tables/table.js';
-import { incidentSeverities, incidentStatuses } from '../../../model/content/incidents.js';
-import type { IncidentSeverity, IncidentStatus } from '../../../model/content/incidents.js';
+import { incidentSeverities, incidentStatuses } from '../../../model/incidents/incident.js';
+import type { IncidentSeverity, IncidentStatus } from '../../../model/incidents/incident.js';
 import { featureEvent } from '../../feature-event.js';
 
 // No row has a text or a name. People are given by their numbers in the channel.

@@ -6,13 +6,13 @@ import { TeamClient } from '../../../src/client/rpc/team-client.js';
 import { UrgentClient } from '../../../src/client/rpc/urgent-client.js';
 import type { Message } from '../../../src/client/types.js';
 import { isEncrypted } from '../../../src/model/content/encryption.js';
-import { incidentSeverities, incidentVisibilities } from '../../../src/model/incidents/incident.js';
+import { incidentSeverities, incidentVisibilities } from '../../../src/client/incidents/incident-client.js';
 import type {
   Declared,
   Incident,
   IncidentSeverity,
   IncidentVisibility,
-} from '../../../src/model/incidents/incident.js';
+} from '../../../src/client/incidents/incident-client.js';
 import { useEncryptedStart } from '../encryption/conversation/use-encrypted-start.js';
 import { t } from '../i18n/translate.js';
 import { beginningOf } from '../model/messages/characters.js';

@@ -1,7 +1,7 @@
 import { useEffect, useEffectEvent } from 'react';
 import type { ReactNode } from 'react';
 import type { Time } from '../../../src/client/types.js';
-import type { Incident } from '../../../src/model/incidents/incident.js';
+import type { Incident } from '../../../src/client/incidents/incident-client.js';
 import { useNarrow } from '../browser/use-media.js';
 import { t } from '../i18n/translate.js';
 import { usePeople } from '../session/session-context.js';

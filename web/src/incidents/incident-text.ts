@@ -4,7 +4,7 @@ import type { NameOf } from '../../../src/client/display-text/people-text.js';
 import { incidentMessages } from '../../../src/client/incidents/texts.js';
 import { plainTextOf } from '../../../src/client/markup/plain-text.js';
 import type { Message, Time } from '../../../src/client/types.js';
-import type { Incident } from '../../../src/model/incidents/incident.js';
+import type { Incident } from '../../../src/client/incidents/incident-client.js';
 import { inTwoUnits } from '../../../src/platform/time/time-units.js';
 import { locale } from '../i18n/language.js';
 import { t } from '../i18n/translate.js';

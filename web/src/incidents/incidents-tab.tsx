@@ -2,7 +2,7 @@ import { useMemo, useRef } from 'react';
 import type { ReactNode } from 'react';
 import { IncidentClient } from '../../../src/client/incidents/incident-client.js';
 import type { Time } from '../../../src/client/types.js';
-import type { Incident } from '../../../src/model/incidents/incident.js';
+import type { Incident } from '../../../src/client/incidents/incident-client.js';
 import { t } from '../i18n/translate.js';
 import { formatRoute } from '../navigation/route.js';
 import { useServiceRole } from '../session/service-role.js';

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { IncidentEntry } from '../../../src/model/incidents/incident.js';
+import type { IncidentEntry } from '../../../src/client/incidents/incident-client.js';
 import { t } from '../i18n/translate.js';
 import { urgentOf } from '../model/messages/use-urgent.js';
 import { usePeople } from '../session/session-context.js';

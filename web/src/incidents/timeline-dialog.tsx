@@ -3,7 +3,7 @@ import { IncidentClient } from '../../../src/client/incidents/incident-client.js
 import { changeTexts, incidentMessages } from '../../../src/client/incidents/texts.js';
 import type { People } from '../../../src/client/people.js';
 import type { Message } from '../../../src/client/types.js';
-import type { IncidentEntry } from '../../../src/model/incidents/incident.js';
+import type { IncidentEntry } from '../../../src/client/incidents/incident-client.js';
 import { t } from '../i18n/translate.js';
 import { usePeople, useSession } from '../session/session-context.js';
 import { IconButton } from '../ui/controls/icon-button.js';

@@ -2,7 +2,7 @@ import { useEffect } from 'react';
 import { IncidentClient } from '../../../src/client/incidents/incident-client.js';
 import type { ChatEvent, Message } from '../../../src/client/types.js';
 import { isUnreadable } from '../../../src/model/content/encryption.js';
-import type { Incident, IncidentEntry } from '../../../src/model/incidents/incident.js';
+import type { Incident, IncidentEntry } from '../../../src/client/incidents/incident-client.js';
 import type { OpenSession } from '../session/app.js';
 import { useSession } from '../session/session-context.js';
 import { useLiveList } from '../session/use-live-list.js';

@@ -182,6 +182,7 @@ describe.each(['group', 'direct'] as const)("a bot's older token and a %s conver
       ...{ SetCommands: '200', DismissEphemeral: '200', ReplaceEphemeral: 'CONVERSATION_NOT_FOUND' },
       ...{ CreateFile: '200', DeleteFile: 'FILE_NOT_FOUND', CreateGroup: 'BOT_REACH_DENIED' },
       GetOnCall: 'SCHEDULE_NOT_FOUND',
+      ListIncidents: '200',
       ...{ Subscribe: 'stream', Upload: 'stream', Download: 'stream' },
     });
     for (const [name, other] of [
@@ -284,4 +285,17 @@ describe.each(['group', 'direct'] as const)("a bot's older token and a %s conver
     await expect.poll(() => [calls('the-end').length, calls('"type":"button').length > 0]).toEqual([2, true]);
     expect(calls('').join()).not.toMatch(hidden);
   });
+});
+
+it("a bot's older token lists no incident that the bot was added to", async () => {
+  const { ben, old, wide } = await start('group');
+  const declaration = {
+    title: 'secret leak',
+    visibility: 'INCIDENT_VISIBILITY_PRIVATE',
+    clientRequestId: 'a',
+  };
+  const conversationId = field(await ben.ok('DeclareIncident', declaration), 'conversationId');
+  await ben.ok('AddBot', { conversationId, name: 'cat' });
+  expect(await wide.ok('ListIncidents')).toContain('secret leak');
+  expect(await old.ok('ListIncidents')).not.toMatch(new RegExp(`secret|${conversationId}`));
 });

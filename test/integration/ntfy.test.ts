@@ -98,3 +98,14 @@ it.each([
   for (let i = 0; i < 7; i += 1)
     expect(await provider.send(page, [], never)).toMatchObject({ status: 'accepted' });
 });
+
+it('repeats a page that ntfy forbids by mistake, as it does among simultaneous requests', async () => {
+  const server = await UrlReceiver.start();
+  const { send } = await pagingNode({ ntfy: { ...ntfy().settings, url: new URL(server.url).origin } });
+  const forbidden = { status: 403, body: '{"code":40301}' };
+  server.server.on('request', () => {
+    server.response = server.requests.length < 2 ? forbidden : { status: 200, body: '{"id":"a"}' };
+  });
+  expect(await send('ntfy', 'ann')).toMatchObject({ status: 'accepted' });
+  expect(server.requests).toHaveLength(3);
+});

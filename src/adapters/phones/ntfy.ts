@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import type {
   OutgoingPage,
   PagingFailure,
@@ -26,6 +27,12 @@ const maxTitle = 100;
 const maxButtons = 3;
 /** ntfy's codes for an invalid topic and a reserved one. */
 const topicErrors: readonly unknown[] = [40_009, 40_010];
+const forbidden = 40_301;
+/**
+ * Milliseconds before each repeat of a forbidden request. ntfy keeps the signed-in user per IP address, and clears it while it
+ * authenticates another request. So it forbids a few of many simultaneous requests by mistake.
+ */
+const forbiddenDelays = [20, 50, 100];
 /** https://docs.ntfy.sh/config/#request-limits. Clearing a notification is a request too. */
 const defaultLimit = { burst: 60, perMinute: 12 };
 /** Clearing also counts against the messages of a day, and stops when this share of them is left. */
@@ -67,7 +74,7 @@ export class Ntfy implements Provider {
     if (response.status === 200 && typeof id === 'string' && /^[\w-]{1,64}$/.test(id))
       return { status: 'accepted', reference: `${topic}/${id}` };
     if (topicErrors.includes(code)) return { status: 'bad-address', cause: 'the topic is not valid' };
-    if (code === 40_301) return notPermitted(purpose, 'Holdfast is not allowed to publish to the topic');
+    if (code === forbidden) return notPermitted(purpose, 'Holdfast is not allowed to publish to the topic');
     return failureOf(response);
   }
 
@@ -103,12 +110,15 @@ export class Ntfy implements Provider {
     const { url, token, user, password = '', detour } = this.settings;
     const authorization =
       token === undefined ? user && basicAuthorization(user, password) : `Bearer ${token}`;
-    const response = await requestUrl(url + path, {
-      ...request,
-      authorization,
-      detour,
-      maxLength: maxResponseLength,
-    });
+    const attempt = async (): Promise<UrlResponse> =>
+      requestUrl(url + path, { ...request, authorization, detour, maxLength: maxResponseLength });
+    let response = await attempt();
+    for (const delay of authorization ? forbiddenDelays : []) {
+      if (fieldsOf(response).code !== forbidden) break;
+      await sleep(delay);
+      this.budget.take('first');
+      response = await attempt();
+    }
     if (response.status === 429) this.budget.noteRefusal();
     return response;
   }

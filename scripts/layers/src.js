@@ -98,13 +98,13 @@ export const arrows = {
 };
 
 /** Folders of src/ that every folder may import, the web app too. */
-export const everywhere = ['platform/retry', 'platform/time'];
+export const everywhere = ['platform/retry', 'platform/sorted', 'platform/time'];
 
 /** @type {import('../import-rules.js').Layers} */
 export const layers = {
   'src/platform': [
     ['.'],
-    ['retry', 'text', 'time'],
+    ['retry', 'sorted', 'text', 'time'],
     ['folder', 'http2', 'jobs', 'people-list', 'protobuf', 'tools'],
     ['proxy'],
   ],

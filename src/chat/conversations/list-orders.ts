@@ -2,6 +2,7 @@
 // member. A node therefore caches the order of long lists. A request reads what the feed shows as changed up to its
 // barrier, and then its page: only the order comes from the cache, never what is shown or who may see it.
 import { LRUCache } from 'lru-cache';
+import { firstWhere } from '../../platform/sorted/first-where.js';
 import type { ChangeBatch, Revision, Store } from '../../storage/kv/store.js';
 import { isGroupId } from '../context/ids.js';
 import type { Accesses } from '../membership/access.js';
@@ -110,13 +111,7 @@ function compare(a: ListPosition, b: ListPosition): number {
 
 /** The index of the first rank after a position. */
 function indexAfter(ranks: readonly Rank[], position: ListPosition): number {
-  let [low, high] = [0, ranks.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (compare(ranks[middle] ?? position, position) > 0) high = middle;
-    else low = middle + 1;
-  }
-  return low;
+  return firstWhere(ranks, (rank) => compare(rank, position) > 0);
 }
 
 /** `following`: the first conversation after the page and the first archived one, as far as they exist. */

@@ -1,3 +1,4 @@
+import { firstWhere } from '../../platform/sorted/first-where.js';
 import type { ConversationKind } from '../context/types.js';
 import { makeToken, readToken } from '../pagination/checked-token.js';
 
@@ -76,15 +77,7 @@ export class ResumePosition {
 
   /** Index of the segment that contains a conversation. */
   private indexOf(conversationId: string): number {
-    let low = 0;
-    let high = this.segments.length;
-    while (high - low > 1) {
-      const middle = (low + high) >> 1;
-      const segment = this.segments[middle];
-      if (segment && segment.from <= conversationId) low = middle;
-      else high = middle;
-    }
-    return low;
+    return firstWhere(this.segments, ({ from }) => from > conversationId, 1) - 1;
   }
 
   /**

@@ -1,4 +1,5 @@
 import { LRUCache } from 'lru-cache';
+import { firstWhere } from '../../platform/sorted/first-where.js';
 import type { Entry, ReadOptions, ReadRequest, Revision, Store } from '../../storage/kv/store.js';
 import { readRange } from '../store-access/read-all.js';
 import type { PackFiles } from './pack-files.js';
@@ -222,14 +223,6 @@ export class SideView {
 
 /** The sorted rows with start <= suffix < end. */
 function between<T extends Pick<SideRow, 'suffix'>>(rows: readonly T[], start: string, end: string): T[] {
-  const firstFrom = (bound: string) => {
-    let [low, high] = [0, rows.length];
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((rows[middle]?.suffix ?? bound) < bound) low = middle + 1;
-      else high = middle;
-    }
-    return low;
-  };
+  const firstFrom = (bound: string): number => firstWhere(rows, ({ suffix }) => suffix >= bound);
   return rows.slice(firstFrom(start), firstFrom(end));
 }

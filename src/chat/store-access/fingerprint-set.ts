@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { firstWhere } from '../../platform/sorted/first-where.js';
 
 /** A set of millions of texts, with 8 bytes for each. It keeps 48 bits of a hash, so `has` is very rarely true in error. */
 export class FingerprintSet {
@@ -13,13 +14,7 @@ export class FingerprintSet {
   has(text: string): boolean {
     const { sorted } = this;
     const wanted = fingerprintOf(text);
-    let [low, high] = [0, sorted.length];
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if ((sorted[middle] ?? Infinity) < wanted) low = middle + 1;
-      else high = middle;
-    }
-    return sorted[low] === wanted;
+    return sorted[firstWhere(sorted, (one) => one >= wanted)] === wanted;
   }
 }
 

@@ -2,6 +2,7 @@ import { closeSync, mkdtempSync, openSync, readSync, rmSync, writeSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { StringDecoder } from 'node:string_decoder';
+import { firstWhere } from '../../platform/sorted/first-where.js';
 import type { SourceMessage } from './source/source.js';
 
 /** Hexadecimal digits of a line's conversation, time and position, by which lines are sorted as texts. */
@@ -106,13 +107,8 @@ function advance(cursors: Cursor[], cursor: Cursor): void {
   const next = cursor.rest.next();
   if (next.done) return;
   cursor.line = next.value;
-  let [low, high] = [0, cursors.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((cursors[middle]?.line ?? '') > cursor.line) low = middle + 1;
-    else high = middle;
-  }
-  cursors.splice(low, 0, cursor);
+  const place = firstWhere(cursors, ({ line }) => line <= cursor.line);
+  cursors.splice(place, 0, cursor);
 }
 
 function digits(number: number, width: number): string {

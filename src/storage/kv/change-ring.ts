@@ -1,3 +1,4 @@
+import { firstWhere } from '../../platform/sorted/first-where.js';
 import { StoreError } from './store-error.js';
 import type { ChangeBatch, Revision } from './store.js';
 
@@ -134,14 +135,7 @@ export class ChangeRing {
 
   /** Number of the first batch after a revision. */
   private numberAfter(revision: Revision): number {
-    let low = this.dropped;
-    let high = this.batches.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((this.batches[middle]?.batch.revision ?? Infinity) > revision) high = middle;
-      else low = middle + 1;
-    }
-    return this.firstNumber + low;
+    return this.firstNumber + firstWhere(this.batches, (one) => !!one && one.batch.revision > revision);
   }
 
   private wake(): void {

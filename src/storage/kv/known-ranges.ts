@@ -1,3 +1,4 @@
+import { firstWhere } from '../../platform/sorted/first-where.js';
 import { asBuffer } from '../../platform/as-buffer.js';
 import { limits } from './limits.js';
 import type { ChangeBatch, Entry, ReadRequest, Revision } from './store.js';
@@ -119,18 +120,6 @@ function rangeOf(request: ReadRequest): { start: string; end: string; limit: num
 /** Where the key is, or would be. */
 function indexIn({ rows }: Span, key: string): number {
   return firstWhere(rows, (row) => row.key >= key);
-}
-
-/** A binary search. `holds` must be false up to some item, and true from there on. */
-function firstWhere<T>(items: readonly T[], holds: (item: T) => boolean): number {
-  let low = 0;
-  let high = items.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (holds(items[middle] as T)) high = middle;
-    else low = middle + 1;
-  }
-  return low;
 }
 
 function sizeOfRows(rows: readonly Row[]): number {

@@ -1,4 +1,5 @@
 import { LRUCache } from 'lru-cache';
+import { firstWhere } from '../../platform/sorted/first-where.js';
 import type { Page } from '../../model/types.js';
 import { Pagination, maxPageSize } from '../../chat/pagination/pagination.js';
 import { contactsOf } from './lookup.js';
@@ -32,7 +33,7 @@ export async function contactPage(request: SlackCall): Promise<Page<string>> {
     if (contacts.ids.length > pagination.size) cache.set(caller.sessionId, contacts);
     else cache.delete(caller.sessionId);
   }
-  const start = indexAfter(contacts.ids, after);
+  const start = firstWhere(contacts.ids, (id) => id > after);
   const items = contacts.ids.slice(start, start + pagination.size);
   const hasMore = start + pagination.size < contacts.ids.length;
   return {
@@ -47,14 +48,4 @@ async function readContacts(request: SlackCall): Promise<string[]> {
     for await (const { accountId, deleted } of contactsOf(request)) if (!deleted) ids.add(accountId);
   });
   return [...ids].sort();
-}
-
-function indexAfter(ids: readonly string[], after: string): number {
-  let [low, high] = [0, ids.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((ids[middle] ?? '') > after) high = middle;
-    else low = middle + 1;
-  }
-  return low;
 }

@@ -1,3 +1,4 @@
+import { firstWhere } from '../../../platform/sorted/first-where.js';
 import { yieldToEventLoop } from '../../../chat/concurrency/yield-to-event-loop.js';
 import type { Time } from '../../../chat/context/types.js';
 import { emptySplit, sumOf } from '../../../model/content/on-call-report.js';
@@ -54,13 +55,7 @@ export class DutyTimes {
 
   has(accountId: string, time: Time): boolean {
     const own = this.people.get(accountId)?.intervals ?? [];
-    let [low, high] = [0, own.length];
-    while (low < high) {
-      const middle = Math.floor((low + high) / 2);
-      if ((own[middle]?.end ?? Infinity) <= time) low = middle + 1;
-      else high = middle;
-    }
-    return (own[low]?.start ?? Infinity) <= time;
+    return (own[firstWhere(own, ({ end }) => end > time)]?.start ?? Infinity) <= time;
   }
 
   private dutyOf(accountId: string): Duty {

@@ -1,3 +1,5 @@
+import { firstWhere } from '../../../../src/platform/sorted/first-where.js';
+
 type Anchor = { readonly element: Element; readonly top: number };
 
 /** Within this number of pixels from the bottom, the user counts as being at the bottom. */
@@ -125,15 +127,9 @@ export class ScrollAnchor {
     const rows = this.content.children;
     const height = this.scroller.clientHeight;
     const edge = this.scroller.getBoundingClientRect().top;
-    // Binary search for the first row whose end is visible.
-    let [low, high] = [0, rows.length];
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((rows[middle]?.getBoundingClientRect().bottom ?? edge) <= edge) low = middle + 1;
-      else high = middle;
-    }
+    const first = firstWhere(rows, (row) => row.getBoundingClientRect().bottom > edge);
     const seen: Anchor[] = [];
-    for (let at = low; at < rows.length; at += 1) {
+    for (let at = first; at < rows.length; at += 1) {
       const element = rows[at];
       const top = element ? element.getBoundingClientRect().top - edge : height;
       if (!element || top >= height) break;

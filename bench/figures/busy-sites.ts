@@ -13,7 +13,7 @@ import type { BusyRound } from '../testbed/busy-group.js';
 import { MeasuredCluster } from '../testbed/cluster.js';
 import { releaseWithoutChecksums, releasedProgram } from '../testbed/release.js';
 import type { Testbed } from '../testbed/testbed.js';
-import { turn } from '../testbed/turn.js';
+import { inOrder, turn } from '../testbed/turn.js';
 
 const perSecond = 20;
 const sites = ['west', 'west', 'east', 'east', 'north'];
@@ -27,6 +27,7 @@ const limits = [
 ] as const;
 
 type SitesRound = BusyRound & { readonly roundTrips: readonly number[]; readonly routerCores: number };
+type WarmSites = { readonly cold: BusyRound; readonly measure: () => Promise<SitesRound> };
 
 export const busySites: Figure = {
   id: 'busy-sites',
@@ -35,8 +36,6 @@ export const busySites: Figure = {
   onlyWhenNamed: true,
 
   async measure({ sizes }, { rounds }) {
-    const released = await runRounds(releasedProgram(root, releaseWithoutChecksums), sizes, rounds);
-    const { cold, measured } = await runRounds(undefined, sizes, rounds);
     const floor = releaseWithoutChecksums.version;
     const compared = new Row({
       name: 'sites, a send, median',
@@ -44,8 +43,17 @@ export const busySites: Figure = {
       floor,
       aims: [{ of: 'median', atMost: 1 }],
     });
-    for (const [i, { acknowledged }] of measured.entries())
-      compared.add(median(acknowledged), median(turn(released.measured, i).acknowledged));
+    const measured: SitesRound[] = [];
+    const cold = await withSites(releasedProgram(root, releaseWithoutChecksums), sizes, async (old) =>
+      withSites(undefined, sizes, async (current) => {
+        for (let round = 0; round < rounds; round += 1) {
+          const [released, own] = await inOrder(round, [old, current], async ({ measure }) => measure());
+          compared.add(median(own.acknowledged), median(released.acknowledged));
+          measured.push(own);
+        }
+        return current.cold;
+      }),
+    );
     return [
       compared,
       ...timeRows('acknowledged', measured, cold),
@@ -56,11 +64,12 @@ export const busySites: Figure = {
   },
 };
 
-async function runRounds(
+/** `program`: default: this version's. */
+async function withSites<T>(
   program: string | undefined,
   sizes: Testbed['sizes'],
-  rounds: number,
-): Promise<{ cold: BusyRound; measured: SitesRound[] }> {
+  use: (warm: WarmSites) => Promise<T>,
+): Promise<T> {
   const cluster = await MeasuredCluster.start(sites.length, { delay, sites }, undefined, program);
   try {
     const { network, nodes } = cluster;
@@ -68,15 +77,14 @@ async function runRounds(
     const probe = await network.host(0).launch([process.execPath, probeProgram, network.host(2).address]);
     const group = await BusyGroup.create(cluster);
     const cold = await group.run(nodes, perSecond, sizes.warmUp / 2);
-    const measured: SitesRound[] = [];
-    while (measured.length < rounds) {
+    const measure = async (): Promise<SitesRound> => {
       const [printed, cpu, begin] = [probe.output.length, network.bed.routerCpuTime(), performance.now()];
       const round = await group.run(nodes, perSecond, 3.5 * sizes.seconds);
       const roundTrips = probe.output.slice(printed).split('\n').slice(0, -1).map(Number);
       const routerCores = (network.bed.routerCpuTime() - cpu) / (performance.now() - begin);
-      measured.push({ ...round, roundTrips, routerCores });
-    }
-    return { cold, measured };
+      return { ...round, roundTrips, routerCores };
+    };
+    return await use({ cold, measure });
   } finally {
     await cluster.close();
   }

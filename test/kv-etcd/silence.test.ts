@@ -126,6 +126,15 @@ describe('a node whose member', () => {
     },
   );
 
+  it('hangs no longer counts as prompt, nor does a read from that member alone make it so (G19)', async () => {
+    const store = await open(new EtcdClient(cluster.member(0).address));
+    await store.read([], { atLeast: 0 });
+    expect(store.isPrompt).toBe(false);
+    await eventually('a quorum read is quick', async () => store.read([]).then(() => store.isPrompt));
+    await cluster.member(0).pause();
+    await eventually('that read is too old', () => !store.isPrompt);
+  });
+
   it('is slow at each of a call’s steps ends the call within 5 s all the same', async () => {
     const store = await open(new EtcdClient(cluster.member(0).address));
     let slowness = 0;

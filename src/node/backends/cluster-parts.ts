@@ -107,6 +107,7 @@ export class ClusterParts {
     const leadership = new Leadership({
       ...linked,
       isServing: () => this.serving,
+      isStorePrompt: () => state.store?.isPrompt === true,
       isStoreWaiting: () => state.store?.isWaiting === true,
     });
     this.trust = trust;

@@ -48,6 +48,8 @@ export type LeadershipDependencies = {
   readonly isServing: () => boolean;
   /** Whether one of the store's requests is overdue. */
   readonly isStoreWaiting: () => boolean;
+  /** As `EtcdStore.isPrompt`. */
+  readonly isStorePrompt: () => boolean;
   readonly logger: Pick<Logger, 'info' | 'warn'>;
   readonly jobObserver?: JobObserver | undefined;
 };
@@ -98,7 +100,7 @@ export class Leadership {
       ...{ now, logger },
       state: () => ({ leads: member()?.leads ?? false, serving: isServing() }),
       leadsNow: async () => (await this.memberNow())?.leads,
-      reachesQuorum: async () => this.reachesQuorum(),
+      reachesQuorum: async () => (isServing() && dependencies.isStorePrompt()) || this.reachesQuorum(),
       checkPort: async (isRoutine) => this.checkPort(isRoutine),
       restartMember: () => {
         if (!this.guardJob.closed) engine.restartMember('its Raft port is blocked');

@@ -16,6 +16,7 @@ async function leader() {
     syncTime: 1,
     healthy: 3,
     waiting: false,
+    prompt: false,
     bytes: 0,
     jammed: false,
     leaderId: 'self',
@@ -29,11 +30,12 @@ async function leader() {
       ? Promise.reject(new Error('timed out'))
       : Promise.resolve(),
   );
+  const range = vi.fn(() => Promise.resolve());
   const engine = {
     folder: { verify: () => Promise.resolve() },
     state: { name: 'running' },
     maintenance: { defragmenting: false },
-    client: { txn, range: () => Promise.resolve() },
+    client: { txn, range },
     sharedStatus: {
       read: () =>
         Promise.resolve({
@@ -51,6 +53,7 @@ async function leader() {
     isServing: () => true,
     roundTrip: () => 1,
     isResting: () => false,
+    isStorePrompt: () => world.prompt,
     isStoreWaiting: () => world.waiting,
     healthyNodes: () => world.healthy,
   });
@@ -68,13 +71,22 @@ async function leader() {
     return checks.window.lasting(world.leaderId === 'self', world.leaderId);
   };
   await run(3);
-  return { run, txn, checks };
+  return { run, txn, range, checks };
 }
 
 it('writes nothing while nothing happens', async () => {
   const { run, txn } = await leader();
   await run(30);
   expect(txn).not.toHaveBeenCalled();
+});
+
+it("reads only while the store's own reads don't show that all is well (G19)", async () => {
+  const { run, range } = await leader();
+  range.mockClear().mockReturnValue(new Promise(() => undefined));
+  expect((await run(12, { prompt: true })).read).toBe(0);
+  expect(range).not.toHaveBeenCalled();
+  await run(2, { prompt: false });
+  expect((await run(3, { prompt: true })).read).toBeGreaterThanOrEqual(900);
 });
 
 it.each([{ waiting: true }, { healthy: 2 }, { syncs: 3 }])(

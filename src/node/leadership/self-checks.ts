@@ -33,6 +33,8 @@ export type SelfChecksDependencies = {
   readonly isServing: () => boolean;
   /** Whether one of the store's requests is overdue. */
   readonly isStoreWaiting: () => boolean;
+  /** As `EtcdStore.isPrompt`. */
+  readonly isStorePrompt: () => boolean;
   readonly healthyNodes: () => number;
   /** Milliseconds to the most distant node. */
   readonly roundTrip: () => number;
@@ -89,7 +91,7 @@ export class SelfChecks {
 
   /** Collects the last round's times, and begins the next round. `lag`: milliseconds by which this call is late. */
   round(lag: number, isUnfit: boolean): void {
-    const { engine, isServing, isResting, isStoreWaiting, roundTrip } = this.dependencies;
+    const { engine, isServing, isResting, isStoreWaiting, isStorePrompt, roundTrip } = this.dependencies;
     const { files, member, read, commit, totals } = this.work;
     const measured = {
       sync: this.syncTime,
@@ -115,7 +117,7 @@ export class SelfChecks {
     const isInDoubt = isUnfit || this.window.isInDoubt;
     const wanted = [
       [member, isRunning],
-      [this.work.read, isVoting && !isResting()],
+      [this.work.read, isVoting && !isResting() && (isInDoubt || !isStorePrompt())],
       // A trial also makes all members sync, so that their times are current in an idle cluster.
       [
         this.work.commit,

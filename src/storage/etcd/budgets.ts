@@ -28,6 +28,9 @@ export const budgets = {
   grace: 150,
   /** After this time without an answer, the store sends a read of its own. */
   silence: 1_500,
+  /** A quorum read that takes less than `prompt` stands in for the health checks' reads, until `promptFor` after its start. */
+  prompt: 100,
+  promptFor: 500,
   /** Pause before a broken feed is resumed. */
   feedPause: 100,
   /** Interval of checks whether a full cluster has space again. */

@@ -74,6 +74,8 @@ export type EtcdStoreOptions = {
 export class EtcdStore implements Store {
   private closing: Promise<void> | undefined;
   private asking = false;
+  /** The last quorum read that has succeeded. Both in milliseconds, `began` by `performance.now`. */
+  private lastRead = { began: -Infinity, took: 0 };
   private readonly reads = new Set<Promise<unknown>>();
   private readonly gathered = this.gather(false);
   private readonly gatheredNear = this.gather(true);
@@ -139,6 +141,12 @@ export class EtcdStore implements Store {
   /** Whether a call is overdue, or calls are refused because earlier ones were. */
   get isWaiting(): boolean {
     return this.leader.isWaiting || this.leader.lost;
+  }
+
+  /** Whether a quorum read has just been quick, and no call is overdue. A health check then needs no read of its own. */
+  get isPrompt(): boolean {
+    const { began, took } = this.lastRead;
+    return performance.now() - began < budgets.promptFor && took < budgets.prompt && !this.isWaiting;
   }
 
   /** Whether etcd's keys outside the store are the same at both revisions, as far as is known. */
@@ -335,7 +343,8 @@ export class EtcdStore implements Store {
     near: boolean,
     read: (call: EtcdRequestOptions) => Promise<T>,
   ): Promise<T> {
-    const end = performance.now() + budgets.read;
+    const began = performance.now();
+    const end = began + budgets.read;
     const givenUp = () => signal?.aborted ?? false;
     for (;;) {
       const call = this.leader.begin();
@@ -343,7 +352,9 @@ export class EtcdStore implements Store {
       try {
         const result = await read({ deadline: end - performance.now(), signal: call.signal });
         // A response of this member alone does not prove that there is a majority.
-        if (!near) call.answered();
+        if (near) return result;
+        call.answered();
+        this.lastRead = { began, took: performance.now() - began };
         return result;
       } catch (cause) {
         const error = readError(cause);

@@ -450,6 +450,8 @@ export class ChatClient extends ServiceClient {
       readonly threads?: boolean;
       /** That of the conversation when the user read it. A newer mark as unread stays. */
       readonly markVersion?: number | undefined;
+      /** The user is waiting for the response. */
+      readonly atOnce?: boolean;
     },
     options: RequestOptions = {},
   ): Promise<number> {

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import type { ChatOptions } from '../../src/features/create-chat.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import { defaultLimits } from '../../src/config/limits-config.js';
@@ -79,6 +79,62 @@ it('shows nothing to a cached login that another node has ended (G6)', async () 
   holdFeed();
   await other.sessions.logout(ben);
   await expect(history()).rejects.toMatchObject({ reason: 'SESSION_ENDED' });
+});
+
+/** Timers stand still, so a request that waits for others stays unanswered. */
+async function startWithTypists() {
+  const world = await start();
+  const { chat, other, replica, conversationId, holdFeed } = world;
+  const context = { chat, limits: new RequestLimits(defaultLimits, Date.now) } as ServerContext;
+  const typists = [];
+  for (let i = 0; i < 4; i += 1) {
+    const { token } = await other.sessions.login({ username: 'ben', password, deviceName: '' });
+    const client = routeClient(() => context, token);
+    typists.push({ token, client, type: async () => client.signalTyping({ conversationId }) });
+  }
+  holdFeed();
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  await typists[0].type();
+  replica.quorumReads = 0;
+  return { ...world, typists };
+}
+
+it('lets people who type share a quorum read, which sees all that ended before they came (G6)', async () => {
+  const { other, replica, typists } = await startWithTypists();
+  const waiting = [typists[1].type(), typists[2].type()];
+  await vi.advanceTimersByTimeAsync(200);
+  await other.sessions.logout(await other.sessions.authenticate(typists[3].token));
+  const ended = expect(typists[3].type()).rejects.toMatchObject({ reason: 'SESSION_ENDED' });
+  expect(replica.quorumReads).toBe(0);
+  await vi.advanceTimersByTimeAsync(50);
+  await Promise.all([...waiting, ended]);
+  expect(replica.quorumReads).toBe(1);
+});
+
+it("does not let a session's typing wait once it makes another request", async () => {
+  const { chat, typists } = await startWithTypists();
+  await chat.sessions.authenticate(typists[1].token, { current: true });
+  const typing = typists[1].type();
+  await vi.advanceTimersByTimeAsync(1);
+  await chat.sessions.authenticate(typists[1].token);
+  await expect(typing).resolves.toBeDefined();
+  await expect(typists[1].type()).resolves.toBeDefined();
+});
+
+it('lets only the first of several read marks wait for a commit, and none that the user waits for', async () => {
+  const { replica, typists, conversationId, send } = await startWithTypists();
+  const commit = vi.spyOn(replica, 'commit');
+  const mark = async (typist: number, atOnce = false) => {
+    const { seq } = await send('hello');
+    return typists[typist].client.markRead({ conversationId, seq: BigInt(seq), atOnce });
+  };
+  const first = mark(1);
+  await vi.advanceTimersByTimeAsync(300);
+  await first;
+  await mark(1);
+  await mark(2, true);
+  expect(commit.mock.calls.map(([{ canWait }]) => canWait === true)).toEqual([true, false, false]);
 });
 
 it("reads a sender's login from the replica, but only for a second after a quorum read", async () => {

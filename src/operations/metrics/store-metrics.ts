@@ -41,7 +41,7 @@ export class StoreMetrics {
   });
   private readonly commitSeconds = new Histogram({
     name: 'holdfast_commit_seconds',
-    help: 'Time from requesting a commit until it is acknowledged as durable',
+    help: 'Time from requesting a commit until it is acknowledged as durable, without read marks that may wait for others',
     buckets: seconds,
     registers: [],
   });
@@ -132,7 +132,7 @@ export class StoreMetrics {
     };
   }
 
-  private async commit({ writes }: Commit, act: () => Promise<CommitResult>): Promise<CommitResult> {
+  private async commit({ writes, canWait }: Commit, act: () => Promise<CommitResult>): Promise<CommitResult> {
     const began = performance.now();
     this.waiting += 1;
     try {
@@ -150,7 +150,7 @@ export class StoreMetrics {
       throw error;
     } finally {
       this.waiting -= 1;
-      this.commitSeconds.observe((performance.now() - began) / 1_000);
+      if (!canWait) this.commitSeconds.observe((performance.now() - began) / 1_000);
     }
   }
 

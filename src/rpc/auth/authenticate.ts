@@ -11,7 +11,7 @@ import type { BotRules } from './bot-scopes.js';
  * How a session is checked.
  * - `current`: read from the store, even if it is cached. That read is the request's barrier.
  * - `cached`: taken from the cache if it is there.
- * - `patient`: like `cached`, but may wait up to 0.25 s longer, which is cheaper when many sessions call at once.
+ * - `patient`: like `current`, but on a cluster it may wait up to 0.25 s, so that several requests share the read.
  */
 export type Freshness = 'current' | 'cached' | 'patient';
 
@@ -27,7 +27,7 @@ export async function authenticate(
   request?: unknown,
 ): Promise<Caller> {
   const { chat, limits, screening } = call;
-  const current = freshness === 'current';
+  const current = freshness !== 'cached';
   call.screening = undefined;
   const isScreened = screening && (screening.current || !current);
   const caller = isScreened

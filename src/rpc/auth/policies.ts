@@ -31,9 +31,9 @@ export const cachedSession: Policy<Caller> = policy({ credential: 'session' }, (
   authenticate(call, rules, 'cached', request),
 );
 
-/** Like `cachedSession`, for requests that all clients repeat and that may wait a little. */
+/** Like `session`, for requests that all clients repeat. Unless they have `at_once`, they may wait, so they can't be `timed`. */
 export const patientSession: Policy<Caller> = policy({ credential: 'session' }, (call, rules, request) =>
-  authenticate(call, rules, 'patient', request),
+  authenticate(call, rules, (request as { atOnce?: boolean }).atOnce ? 'current' : 'patient', request),
 );
 
 /** `hasOwnToken`: the request has another credential, which the handler has to check. */

@@ -11,7 +11,7 @@ export type ForwardOptions = {
 /** Requests that begin within this many milliseconds share a signal and a timer, which cost more than a request. */
 const sharedFor = 5;
 
-type Shared = ForwardOptions & { running: number; readonly end: () => void };
+type Shared = ForwardOptions & { running: number; readonly wait: number; readonly end: () => void };
 
 /** Gives a request to the leader's node the time of a commit, and aborts it if the leader changes or is lost. */
 export class ForwardSupervisor {
@@ -19,8 +19,9 @@ export class ForwardSupervisor {
 
   constructor(private readonly leader: Pick<LeaderWatch, 'begin'>) {}
 
-  async run<T>(request: (options: ForwardOptions) => Promise<T>): Promise<T> {
-    const shared = this.share();
+  /** `wait`: as in `LeaderWatch.begin`. */
+  async run<T>(request: (options: ForwardOptions) => Promise<T>, wait = 0): Promise<T> {
+    const shared = this.share(wait);
     shared.running += 1;
     try {
       return await request(shared);
@@ -30,18 +31,19 @@ export class ForwardSupervisor {
     }
   }
 
-  private share(): Shared {
+  private share(wait: number): Shared {
     const { latest } = this;
     const expires = performance.now() + budgets.commit;
-    if (latest?.running && !latest.signal.aborted && expires - latest.expires < sharedFor) return latest;
+    const isOpen = latest?.running && !latest.signal.aborted && expires - latest.expires < sharedFor;
+    if (isOpen && latest.wait === wait) return latest;
     // `answered` is never called, because an answer from the leader's node says nothing about this node's own
     // member.
-    const call = this.leader.begin();
+    const call = this.leader.begin(undefined, wait);
     const timer = setTimeout(call.abort, budgets.commit);
     const end = () => {
       clearTimeout(timer);
       call.end();
     };
-    return (this.latest = { expires, signal: call.signal, running: 0, end });
+    return (this.latest = { expires, signal: call.signal, running: 0, wait, end });
   }
 }

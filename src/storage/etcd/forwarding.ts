@@ -1,5 +1,6 @@
 import { StoreError } from '../kv/store-error.js';
 import type { Commit, CommitResult } from '../kv/store.js';
+import { longestWait } from '../kv/unhurried-pace.js';
 import { batchLimits, budgets } from './budgets.js';
 import type { ForwardOptions, ForwardSupervisor } from './forward-supervisor.js';
 import { sizeOf } from './group-commit.js';
@@ -45,8 +46,9 @@ export class Forwarding {
 
   private async forward(commit: Commit): Promise<CommitResult> {
     const expires = performance.now() + budgets.commit;
+    const wait = commit.canWait ? longestWait : 0;
     try {
-      return await this.supervisor.run((options) => this.node.commit(commit, options));
+      return await this.supervisor.run((options) => this.node.commit(commit, options), wait);
     } catch (error) {
       if (!(error instanceof StoreError) || (error.code !== 'UNAVAILABLE' && error.code !== 'CLOSED'))
         throw error;

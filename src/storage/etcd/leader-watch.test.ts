@@ -107,3 +107,15 @@ describe.each([
     watch.close();
   });
 });
+
+it('counts a call as overdue only after the time for which it may be held back', async () => {
+  const status = () => Promise.resolve({ leader: 5n, raftTerm: 0n });
+  const watch = new LeaderWatch({ status } as unknown as EtcdClient, vi.fn());
+  watch.begin(undefined, 10 * budgets.slow);
+  await vi.advanceTimersByTimeAsync(2 * budgets.slow);
+  expect(watch.isWaiting).toBe(false);
+  watch.begin();
+  await vi.advanceTimersByTimeAsync(budgets.slow);
+  expect(watch.isWaiting).toBe(true);
+  watch.close();
+});

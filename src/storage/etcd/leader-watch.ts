@@ -15,6 +15,7 @@ export type WatchedRequest = {
 
 type Running = {
   readonly since: number;
+  readonly overdueAt: number;
   readonly term: bigint;
   readonly controller: AbortController;
   readonly onSuperseded: (() => void) | undefined;
@@ -68,8 +69,9 @@ export class LeaderWatch {
 
   /** Whether a running call has taken longer than `budgets.slow`. */
   get isWaiting(): boolean {
-    const [oldest] = this.calls;
-    return oldest !== undefined && performance.now() - oldest.since >= budgets.slow;
+    const now = performance.now();
+    for (const { overdueAt } of this.calls) if (now >= overdueAt) return true;
+    return false;
   }
 
   /** Call this with the term of every answer. */
@@ -77,11 +79,16 @@ export class LeaderWatch {
     if (term !== undefined && term > this.term) this.term = term;
   }
 
-  /** `onSuperseded`: called when there is a new leader. The call then ends after a short grace period. */
-  begin(onSuperseded?: () => void): WatchedRequest {
+  /**
+   * `onSuperseded`: called when there is a new leader. The call then ends after a short grace period. `wait`: milliseconds
+   * for which it may be held back on purpose.
+   */
+  begin(onSuperseded?: () => void, wait = 0): WatchedRequest {
     const controller = new AbortController();
+    const since = performance.now();
     const call: Running = {
-      since: performance.now(),
+      since,
+      overdueAt: since + wait + budgets.slow,
       term: this.term,
       controller,
       onSuperseded,

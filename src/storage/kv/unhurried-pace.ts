@@ -1,8 +1,7 @@
 // Decides how long commits with `canWait` wait for an ordinary one, whose batch they then share. Times are in milliseconds.
 import type { Commit } from './store.js';
 
-/** With the commit itself, it stays below the time from which a request counts as slow. */
-const longestWait = 170;
+export const longestWait = 170;
 /** For how long callers count as several after two commits have overlapped. A lone caller never waits. */
 const overlapLasts = 1_000;
 /** So many commits are worth a batch of their own. */

@@ -1,6 +1,7 @@
 import { ConversationService } from '../../api/holdfast/v1/conversation_pb.js';
 import { levels } from '../../wire/names.js';
-import { session } from '../../rpc/auth/policies.js';
+import { tokenOf } from '../../rpc/auth/authenticate.js';
+import { patientSession, session } from '../../rpc/auth/policies.js';
 import { decodeKinds, decodeSeq, decodeTarget, decodeTime } from '../../rpc/codec/decode.js';
 import { encodeConversation, encodeConversationFor } from '../../rpc/codec/encode.js';
 import { unary } from '../../rpc/route.js';
@@ -25,12 +26,12 @@ export const conversationRoutes: readonly Route[] = [
   unary(
     method.markRead,
     'change',
-    { ...session, bots: 'read', breakGlass: true, priority: 'background', timed: true },
+    { ...patientSession, bots: 'read', breakGlass: true, priority: 'background' },
     async (call, request, caller) => {
       const { conversationId, threads, directThreads, markVersion } = request;
       const seq = decodeSeq(request.seq);
       const readSeq = await call.chat.conversations.markRead(caller, {
-        canWait: true,
+        canWait: !request.atOnce && call.chat.sessions.mayWait(tokenOf(call)),
         conversationId,
         seq,
         threads,

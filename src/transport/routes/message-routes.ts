@@ -7,7 +7,7 @@ import type { SendTurn } from '../../chat/writer/send-order.js';
 import { textWith } from '../../model/content/fallback.js';
 import { decodeContentInput } from '../../wire/content.js';
 import { authenticate } from '../../rpc/auth/authenticate.js';
-import { cachedSession, session } from '../../rpc/auth/policies.js';
+import { cachedSession, patientSession, session } from '../../rpc/auth/policies.js';
 import {
   decodeEncrypted,
   decodeForward,
@@ -159,7 +159,7 @@ export const messageRoutes: readonly Route[] = [
   unary(
     method.signalTyping,
     'read',
-    { ...cachedSession, bots: 'write', uncounted: true, breakGlass: true, priority: 'signal', timed: true },
+    { ...patientSession, bots: 'write', uncounted: true, breakGlass: true, priority: 'signal' },
     async (call, request, caller) => {
       await call.chat.live.typing(caller, request.conversationId, decodeSeq(request.threadSeq));
       return {};

@@ -63,7 +63,7 @@ export async function markBacklogRead(client: ChatClient, { conversation, thread
   const { id: conversationId, headSeq, markVersion = 0 } = conversation;
   for (const { thread } of threads)
     await client.threads.markRead({ conversationId, threadSeq: thread.seq, seq: thread.lastSeq });
-  await client.markRead({ conversationId, seq: headSeq, threads: true, markVersion });
+  await client.markRead({ conversationId, seq: headSeq, threads: true, markVersion, atOnce: true });
 }
 
 async function loadExcerpt(span: Span, viewer: Viewer, list: ListPage): Promise<Excerpt> {

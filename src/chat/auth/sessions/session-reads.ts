@@ -49,7 +49,7 @@ export class SessionReads {
   }
 
   /** Reads the collected sessions after the usual wait at the latest, or after `spare` milliseconds if that is longer. */
-  soon(spare = 0): void {
+  private soon(spare: number): void {
     const wait = Math.max(spare, gathered);
     const due = this.elapsed() + wait;
     if (this.waiting.length === 0 || (this.timer && this.due <= due)) return;

@@ -16,6 +16,7 @@ import { KnownDevices } from './known-devices.js';
 import type { DirectoryAuthenticator, LocalLoginRule } from './login-sources.js';
 import { PasswordLogin } from './password-login.js';
 import { PasswordlessLogin } from './passwordless-login.js';
+import { PatientCallers } from './patient-callers.js';
 import { SessionOpening, allSessions } from './session-opening.js';
 import type { NewDevice } from './session-opening.js';
 import { SessionReads } from './session-reads.js';
@@ -51,6 +52,7 @@ export class SessionStore {
   /** The home groups of bots, which never change. */
   private readonly homes = lruCache<string, string>(10_000);
   private readonly checks = new Map<string, Check>();
+  private readonly patientCallers = new PatientCallers();
   private readonly watchers = new Set<SessionWatcher>();
   /** Counts the sessions ended by this node, so that the result of an earlier read is not trusted. */
   private endings = 0;
@@ -99,7 +101,7 @@ export class SessionStore {
   /**
    * Returns the session's account. Throws TOKEN_MALFORMED, SESSION_ENDED, SESSION_EXPIRED or
    * IMPORT_UNFINISHED. `address`: IP address of the caller. `current`: without the cache of logins, so that a
-   * session that another node has ended is refused at once.
+   * session that another node has ended is refused at once. `patient`: that read may wait for others.
    */
   async authenticate(
     token: string,
@@ -107,6 +109,9 @@ export class SessionStore {
   ): Promise<Caller> {
     const started = this.context.elapsed();
     const isStrict = current && !this.context.alone;
+    if (patient) this.patientCallers.arrive(token, started);
+    // Otherwise a message could arrive long before the sign that its sender is typing.
+    else if (!isStrict && this.patientCallers.isRecent(token, started)) this.reads.now();
     const known = isStrict ? undefined : this.trusted.get(token);
     // A session that seems to have expired may have been renewed, so read it again.
     if (known && started < known.until && this.context.now() < known.expireTime) {
@@ -116,16 +121,22 @@ export class SessionStore {
     }
     const parsed = parseSessionToken(token);
     if (!parsed) throw new ChatError('TOKEN_MALFORMED');
-    if (!current && !patient && !this.context.alone && started < this.replicaTrustedUntil) {
+    if (!current && !this.context.alone && started < this.replicaTrustedUntil) {
       this.renewEarly(token, parsed, this.replicaTrustedUntil, address);
       const caller = await this.fromReplica(token, parsed, address);
       if (caller) return caller;
     }
     // A read that is already running may have begun before the session ended.
-    const renewed = isStrict ? this.trust(token, parsed, address) : this.renew(token, parsed, address);
-    if (patient) this.reads.soon(this.context.alone ? 0 : sharedReadWait);
-    else this.reads.now();
+    const renewed = isStrict
+      ? this.trust(token, parsed, address, sharedReadWait)
+      : this.renew(token, parsed, address);
+    if (!(isStrict && patient && this.mayWait(token))) this.reads.now();
     return renewed;
+  }
+
+  /** Whether the session's last patient request may wait for others. */
+  mayWait(token: string): boolean {
+    return this.patientCallers.mayWait(token);
   }
 
   /**

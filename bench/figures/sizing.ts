@@ -5,8 +5,8 @@ import { withSingleServer } from '../sizing/services.js';
 
 /** `single` and `cluster`: people in the organisation, which bound the search. */
 export const plans = {
-  full: { single: 19_200, cluster: 2_400, steps: 4, seconds: 15 },
-  medium: { single: 9_600, cluster: 1_200, steps: 2, seconds: 10 },
+  full: { single: 19_200, cluster: 9_600, steps: 4, seconds: 15 },
+  medium: { single: 9_600, cluster: 4_800, steps: 2, seconds: 10 },
   small: { single: 200, cluster: 200, steps: 1, seconds: 4 },
 };
 

@@ -24,7 +24,7 @@ class SimulatedNode {
   roundTrip = 0;
   succeeds = true;
   lastDuration = 0;
-  readonly queue: { method: DescMethod; began: number }[] = [];
+  readonly queue: { method: DescMethod; began: number; isTimed: boolean }[] = [];
   readonly refused = new Set<DescMethod>();
   readonly changes: boolean[] = [];
   private calls = 0;
@@ -42,7 +42,8 @@ class SimulatedNode {
   admits(method: DescMethod, authorization = 'ann', clientMessageId = '', operator?: string): boolean {
     try {
       const began = this.admission.admit(policyOf(method), { authorization, operator }, { clientMessageId });
-      if (began !== undefined) this.queue.push({ method, began });
+      // Typing and read marks load the store although they aren't timed.
+      if (mix.includes(method)) this.queue.push({ method, began: this.now, isTimed: began !== undefined });
       return true;
     } catch {
       this.refused.add(method);
@@ -68,11 +69,11 @@ class SimulatedNode {
   }
 
   finish(count: number): void {
-    for (const { method, began } of this.queue.slice(0, count)) {
+    for (const { method, began, isTimed } of this.queue.slice(0, count)) {
       if (began + this.latency > this.now) return;
       this.queue.shift();
       this.lastDuration = this.now - began;
-      this.admission.finish(policyOf(method), began, this.succeeds);
+      if (isTimed) this.admission.finish(policyOf(method), began, this.succeeds);
     }
   }
 }

@@ -419,6 +419,11 @@ it('reads the sessions of those who ask who is there together', async () => {
   });
   const { chat } = await startChat({ store: counting });
   reads = 0;
-  await Promise.all(tokens.map(async (token) => chat.sessions.authenticate(token, { patient: true })));
+  const ask = async (token: string) => chat.sessions.authenticate(token, { current: true, patient: true });
+  const [alone, ...others] = tokens;
+  await ask(alone);
+  expect(reads).toBe(1);
+  reads = 0;
+  await Promise.all(others.map(ask));
   expect(reads).toBe(1);
 });

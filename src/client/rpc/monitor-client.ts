@@ -1,5 +1,4 @@
 import { create } from '@bufbuild/protobuf';
-import { Code } from '@connectrpc/connect';
 import * as api from '../../api/holdfast/v1/monitor_pb.js';
 import type {
   AlertSource,
@@ -16,6 +15,7 @@ import { heartbeatProblems, heartbeatStates, sourceKinds } from '../../wire/moni
 import { ClientError } from '../client-error.js';
 import { pick, pickIfSet } from '../codec/pick.js';
 import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
+import { serverTooOldFor } from './older-servers.js';
 import { ServiceClient } from './service-client.js';
 
 export { heartbeatLimits, heartbeatNamePattern, windowLimits } from '../../model/content/monitors.js';
@@ -64,11 +64,7 @@ export class MonitorClient extends ServiceClient {
       options,
     ).catch((error: unknown) => {
       if (!hasIgnoredCron(settings, error)) throw error;
-      throw new ClientError(
-        Code.Unimplemented,
-        'UNIMPLEMENTED',
-        'This server is too old for cron lines. Upgrade it first.',
-      );
+      throw serverTooOldFor('cron lines');
     });
     return { monitor: decodeMonitor(monitor), urls };
   }

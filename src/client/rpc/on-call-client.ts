@@ -1,4 +1,3 @@
-import { Code } from '@connectrpc/connect';
 import { OnCallService } from '../../api/holdfast/v1/on_call_pb.js';
 import { hasLayerOptions } from '../../model/content/on-call.js';
 import type {
@@ -23,10 +22,10 @@ import {
   encodeSettings,
   encodeShiftPart,
 } from '../../wire/on-call.js';
-import { ClientError } from '../client-error.js';
 import { pick } from '../codec/pick.js';
 import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
 import type { Time } from '../types.js';
+import { serverTooOldFor } from './older-servers.js';
 import { ServiceClient } from './service-client.js';
 
 export type * from '../../model/content/on-call.js';
@@ -84,12 +83,7 @@ export class OnCallClient extends ServiceClient {
     const calendar = decodeCalendar(reply.calendar);
     const isDated = (period.effectiveTime ?? 0) > calendar.now;
     if (isDated || settings.layers.some(hasLayerOptions)) {
-      if (!reply.effectiveTime)
-        throw new ClientError(
-          Code.Unimplemented,
-          'UNIMPLEMENTED',
-          'This server is too old for these options of a schedule. Upgrade it first.',
-        );
+      if (!reply.effectiveTime) throw serverTooOldFor('these options of a schedule');
       this.isUpgraded ||= calendar.schedule.version > 0 || !isDated;
     }
     const changes = reply.changes.map((change) => pick(change, 'username', 'time'));

@@ -1,5 +1,4 @@
-import { Code } from '@connectrpc/connect';
-import { ClientError } from '../../../client/client-error.js';
+import { serverTooOldFor } from '../../../client/rpc/older-servers.js';
 import type { Time } from '../../../client/types.js';
 import type { Schedule } from '../../../model/content/on-call.js';
 
@@ -8,11 +7,6 @@ export function nextHandoffOf({
   nextHandoff,
   layers,
 }: Pick<Schedule, 'nextHandoff' | 'layers'>): Time | undefined {
-  if (nextHandoff === undefined && layers.some(({ end }) => !end))
-    throw new ClientError(
-      Code.Unimplemented,
-      'UNIMPLEMENTED',
-      'This server is too old for planned changes. Upgrade it first.',
-    );
+  if (nextHandoff === undefined && layers.some(({ end }) => !end)) throw serverTooOldFor('planned changes');
   return nextHandoff;
 }

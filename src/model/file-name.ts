@@ -1,3 +1,5 @@
+import { normalized } from '../platform/text/normalized.js';
+
 /** Maximum length of a file's name, in bytes of UTF-8. */
 export const maxFileNameBytes = 255;
 /** Maximum number of files in a message. */
@@ -16,9 +18,7 @@ export function cleanFileName(name: string): string {
       .toWellFormed()
       .split(/[/\\]/)
       .findLast((part) => part.trim() !== '') ?? '';
-  // The middle of a long name is cut anyway, and normalizing can take quadratic time.
-  const visible = base.replace(unseen, '').trim();
-  const clean = visible.replace(/^(.{1000}).+(.{100})$/su, '$1$2').normalize('NFC');
+  const clean = normalized(base.replace(unseen, '').trim());
   if (clean === '' || /^\.+$/.test(clean)) return 'file';
   if (bytesOf(clean) <= maxFileNameBytes) return clean;
   const [, stem = clean, ending = ''] = /^(.+?)(\.[^.]{1,16})?$/su.exec(clean) ?? [];

@@ -41,7 +41,7 @@ export function createCatchUp({ engine, cluster, ...common }: ClusterCatchUpDepe
 }
 
 /** The witness record is only a fallback, because it lacks a node that joined just before this one stopped. */
-async function findKnownNodes(current: KnownCluster, nodeFolder: string): Promise<KnownNode[]> {
+export async function findKnownNodes(current: KnownCluster, nodeFolder: string): Promise<KnownNode[]> {
   const contacts = current.members.length > 0 ? undefined : (await readWitnessRecord(nodeFolder)).contacts;
   const { members, records } = contacts ? clusterOf(contacts) : current;
   return members.flatMap(({ name, address }) => {

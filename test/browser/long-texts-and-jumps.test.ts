@@ -48,9 +48,9 @@ const log = (length: number) =>
     '\n',
   );
 
-async function refuseOnce(person: Person, method: string): Promise<void> {
+async function refuseOnce(person: Person, method: string, about = ''): Promise<void> {
   const outcome = { code: Code.InvalidArgument, reason: 'SOMETHING_NEW', message: 'Not this time.' };
-  await person.intercept(method, { once: true, outcome });
+  await person.intercept(method, { once: true, outcome, when: (body) => body.includes(about) });
 }
 
 /** The marked match, if nothing clips or covers it. */
@@ -185,7 +185,8 @@ it('offers to join the open group of a link, and then shows the message', async 
   for (let i = 0; i < 110; i += 1) await plans.say(`line ${i}`);
   await page.goto(`${plans.link}/${seq}`);
   await page.getByRole('heading', { name: pattern('groups.joinQuestion', { title: /.?plans.?/ }) }).waitFor();
-  await refuseOnce(person, 'ListGroups');
+  // The page also loads all channels for its search.
+  await refuseOnce(person, 'ListGroups', plans.id);
   await page.reload();
   await page.getByRole('heading', named('conversation.notLoaded', { why: '' })).waitFor();
   await button(t('common.tryAgain')).click();

@@ -81,7 +81,9 @@ export class SignInClient extends ServiceClient {
   ): Promise<SignInResult> {
     const device = { deviceId, ...(client && { client: clientKinds.valueOf(client) }) };
     const who = 'existing' in newcomer ? { existing: { ...newcomer.existing, deviceName } } : newcomer;
-    const reply = await this.once(
+    // A ticket works only once, so a repeat is safe. With a password, it could count as a second wrong attempt.
+    const rule = 'existing' in newcomer ? 'once' : 'repeat';
+    const reply = await this[rule](
       rpc.finishSignIn,
       { ...proof, ...device, ...who },
       { ...options, deadline },

@@ -12,6 +12,7 @@ import { FileService } from '../../../src/api/holdfast/v1/file_pb.js';
 import { MessageService } from '../../../src/api/holdfast/v1/message_pb.js';
 import { PeopleService } from '../../../src/api/holdfast/v1/people_pb.js';
 import { SessionService } from '../../../src/api/holdfast/v1/session_pb.js';
+import { SignInService } from '../../../src/api/holdfast/v1/sign_in_pb.js';
 import type { Random } from '../../../src/client/async/random.js';
 import { Failover } from '../../../src/client/transport/failover.js';
 import type { AddressKind } from '../../../src/client/transport/server-discovery.js';
@@ -24,6 +25,7 @@ export type ScriptedServer = {
   readonly people?: Partial<ServiceImpl<typeof PeopleService>>;
   readonly accounts?: Partial<ServiceImpl<typeof AccountService>>;
   readonly sessions?: Partial<ServiceImpl<typeof SessionService>>;
+  readonly signIn?: Partial<ServiceImpl<typeof SignInService>>;
   readonly conversations?: Partial<ServiceImpl<typeof ConversationService>>;
   readonly cluster?: Partial<ServiceImpl<typeof ClusterService>>;
   readonly files?: Partial<ServiceImpl<typeof FileService>>;
@@ -70,12 +72,23 @@ export function plainRandom(): Random {
 const made = new WeakMap<ScriptedServer, Transport>();
 
 function transportTo(server: ScriptedServer): Transport {
-  const { messages, people, accounts, sessions, conversations, cluster, files, interceptors = [] } = server;
+  const {
+    messages,
+    people,
+    accounts,
+    sessions,
+    signIn,
+    conversations,
+    cluster,
+    files,
+    interceptors = [],
+  } = server;
   const routes = ({ service }: ConnectRouter) => {
     service(MessageService, messages ?? {});
     service(PeopleService, people ?? {});
     service(AccountService, accounts ?? {});
     service(SessionService, sessions ?? {});
+    service(SignInService, signIn ?? {});
     service(ConversationService, conversations ?? {});
     service(ClusterService, cluster ?? {});
     service(FileService, files ?? {});

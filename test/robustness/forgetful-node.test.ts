@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { putBackCopy, takeCopy } from '../../harness/disk-faults.js';
-import { processTree } from '../../harness/process-tree.js';
+import { listeningPorts, processTree } from '../../harness/process-tree.js';
 import { connect } from '../testkit/client/api-client.js';
 import { joinSurely } from '../testkit/client/patient-client.js';
 import { logged, longTexts, sendTexts, zeroLogAt } from '../testkit/cluster/damage.js';
@@ -45,6 +45,15 @@ async function copyOf(node: ManagedNode): Promise<string> {
   takeCopy(node.folder, copy);
   await node.start();
   return copy;
+}
+
+/** Launches the node, and returns the process ID of its etcd member once that listens. */
+async function launchMember(node: ManagedNode): Promise<number> {
+  const member = () =>
+    processTree(node.pid).find((pid) => pid !== node.pid && listeningPorts(pid).includes(node.ports.raft));
+  await node.launch();
+  await eventually(`the member of ${node.id} listens`, () => member() !== undefined);
+  return member() ?? expect.fail('the member has ended');
 }
 
 /** b and c do not serve without a. With it, b repairs itself, and nothing is lost. */
@@ -98,12 +107,9 @@ it('a copy that is newer than any witness knows leaves the election to the other
   putBackCopy(b.folder, copy);
 
   // The only member with the message is slow to vote.
-  await a.launch();
-  await eventually('a responds', async () => (await a.run('status')).status === 0);
-  const slow = processTree(a.pid).filter((pid) => pid !== a.pid);
-  for (const pid of slow) process.kill(pid, 'SIGSTOP');
-  await c.launch();
-  await eventually('c responds', async () => (await c.run('status')).status === 0);
+  process.kill(await launchMember(a), 'SIGSTOP');
+  // If b started before c's member did, c would wait instead of b.
+  await launchMember(c);
   await b.launch();
   await eventually('b has decided', () => /to elect a leader|is running/.test(b.log + b.output));
   a.resume();

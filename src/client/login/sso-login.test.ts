@@ -12,7 +12,7 @@ const device = { deviceName: 'test' };
 const done = { state: State.DONE, login: { token: 'token', account: { id: 'id', username: 'ann' } } };
 
 /** Two servers, the first of which dies during FinishSignIn. */
-function clientOf(finishOnSecond) {
+function clientOf(finishOnSecond: () => object) {
   const servers = [lost, finishOnSecond].map((finishSignIn): ScriptedServer => ({
     sessions: {
       listSessions: () => {

@@ -124,9 +124,9 @@ export async function prepareFailures(
       alert(`before-${tag}`),
       ...open.map(async ({ tab, browser }) => {
         // Firefox sometimes gives up after a few refusals, before it has tried every address.
-        const signIn = async () => tab.open(url).then(async () => logIn(tab, 'ann', 'ops'));
-        const signsIn = async () => signIn().then(() => true, unlessRefused);
-        await eventually(`${browser} reaches a victim`, signsIn, timeout, 100);
+        const opens = async () => tab.open(url).then(() => true, unlessRefused);
+        await eventually(`${browser} reaches a victim`, opens, timeout, 100);
+        await logIn(tab, 'ann', 'ops');
         await openChannel(tab, 'ops');
         await send(tab, `${browser} before ${tag}`);
       }),
@@ -181,9 +181,8 @@ export async function prepareFailures(
   };
 }
 
-/** A page can't tell a refused connection from a lost one. */
 function unlessRefused(error: unknown): false {
-  if (!/CONNECTION_REFUSED|The connection was lost/.test(String(error))) throw error;
+  if (!String(error).includes('CONNECTION_REFUSED')) throw error;
   return false;
 }
 

@@ -10,6 +10,8 @@ import { needsOf, root } from './needs.js';
 const samples = ['test/browser/newcomers.test.ts', 'test/robustness/files.test.ts'];
 /** Three browsers that encode video need all cores. Beside other tests, a page can stall for a minute. */
 const videoCalls = 'test/browser/calls.test.ts';
+/** Its commands take many round trips between five delayed hosts. Beside other clusters, they miss their deadlines. */
+const pagesOnHosts = 'test/hosts/on-call.test.ts';
 /** What the other tests of `npm test` may need. */
 const basics = ['build', 'strace', 'script'];
 /**
@@ -76,7 +78,7 @@ export function stagesOf(files) {
   const alone = files.filter(
     (file) =>
       file.startsWith('test/long/') ||
-      file === videoCalls ||
+      [videoCalls, pagesOnHosts].includes(file) ||
       (needs(file, 'chromium') && needs(file, 'etcd')),
   );
   const hasBrowser = (/** @type {string} */ file) => needs(file, 'chromium') || needs(file, 'webkit');

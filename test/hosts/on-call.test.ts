@@ -1,6 +1,12 @@
 // The test moves the hosts' clocks, so it neither waits for the handoff and the delays, nor races with them.
+import { dirname } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
+import { contactTables } from '../../src/features/paging/contact-methods/tables.js';
+import { openLocalEtcd } from '../../src/operations/operator/local-etcd.js';
+import { dataPrefix } from '../../src/storage/etcd/etcd-store.js';
+import { Keyspace } from '../../src/storage/etcd/keyspace.js';
+import { fromStored } from '../../src/storage/kv/value-checksum.js';
 import { logPeopleIn, objects } from '../testkit/cli/cli-people.js';
 import type { Person } from '../testkit/cli/cli-people.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
@@ -26,6 +32,18 @@ async function run(person: Person, line: string, ...more: string[]): Promise<Rec
   const { status, out, err } = await person.run(['--json', ...line.split(' '), ...more]);
   expect(status, `${line}: ${err}`).toBe(0);
   return objects(out)[0] ?? {};
+}
+
+/** The kinds of the methods whose sends any node could cancel. */
+async function storedSends({ dataFolder, id }: TestNode): Promise<string[]> {
+  const { client, close } = await openLocalEtcd(dirname(dataFolder), id);
+  const keyspace = new Keyspace(dataPrefix);
+  const { kvs } = await client.range(keyspace.rangeToEtcd(contactTables.ladder.range()));
+  await close();
+  return kvs
+    .flatMap(({ key, value }) => contactTables.ladder.decode(fromStored(keyspace.fromEtcd(key), value)).rungs)
+    .flatMap(({ kind, reference }) => (reference === '' ? [] : kind))
+    .sort();
 }
 
 /** Five hosts with all providers. Each of three people gets ntfy at once, and a call after a delay. */
@@ -130,8 +148,9 @@ describeOnBed('an alert just before a handoff', () => {
     const waiting = await run(ann, 'urgent list');
     const target = { conversationId: String(waiting.conversation_id), seq: BigInt(Number(waiting.seq)) };
     const timeline = async () => (await cleo.run(['urgent', 'show', '#ops', String(target.seq)])).out;
-    // Holdfast can't cancel a send whose node died before it had stored the provider's response.
     await expect.poll(timeline, { timeout }).toMatch(/^(?=.*ntfy: accepted)(?=.*pushover: accepted)/is);
+    // Holdfast can't cancel a send whose node died before it had stored the provider's response, which follows the timeline.
+    await expect.poll(async () => storedSends(cluster.node(0)), { timeout }).toEqual(['ntfy', 'pushover']);
 
     // As in a power failure, the other nodes get no reset of their connections.
     const links = victims.flatMap((from) => survivors.map((to) => [from.number, to.number] as const));
@@ -153,9 +172,12 @@ describeOnBed('an alert just before a handoff', () => {
 
     const pressed = performance.now();
     expect(await twilio.press('1', answered)).toContain('Acknowledged');
-    await measure('key to silence', pressed, async () => {
-      const shown = [...(await ann.notifications()).shown, ...(await ben.notifications()).shown];
-      return shown.length === 0 && ends().every((one) => one === 'canceled');
+    const shown = async () => [...(await ann.notifications()).shown, ...(await ben.notifications()).shown];
+    const isSilent = async () => (await shown()).length === 0 && ends().every((one) => one === 'canceled');
+    await measure('key to silence', pressed, isSilent).catch(async (cause: unknown) => {
+      const left = JSON.stringify([await ann.notifications(), await ben.notifications(), ends()]);
+      const logs = survivors.map(({ log }) => log.slice(-3_000));
+      throw new Error([left, await timeline(), ...logs].join('\n'), { cause });
     });
     const expectEnded = async ({ client }: TestNode) => {
       const { urgent, recipients } = await patient(client).urgent.getUrgent(target, asCleo);

@@ -6,9 +6,11 @@ import { isIP } from 'node:net';
 import type { LookupFunction } from 'node:net';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import type { Reply } from './replies.js';
+import { isDisconnected } from './request-stream.js';
 
 /** Marks a request that was relayed, and is not relayed again. */
 const relayedHeader = 'holdfast-relayed';
+const abandoned = 'abandoned';
 const requestHeaders = [
   'accept',
   'authorization',
@@ -28,6 +30,11 @@ const maxResponseLength = 16 * 1_024;
 
 /** A web port, and the private authority that has signed its certificate, if any. */
 type Target = { readonly url: string; readonly ca?: Buffer | string };
+
+/** Whether the sender has stopped waiting for the response. It may have sent newer requests since. */
+export function isAbandoned(request: IncomingMessage): boolean {
+  return request.headers[relayedHeader] === abandoned || isDisconnected(request);
+}
 
 /** Passes webhooks to the web port of a node that is ready. Many senders follow no redirect, or take it for success. */
 export class WebhookRelay {
@@ -68,9 +75,14 @@ export class WebhookRelay {
     target: Target,
     request: Pick<IncomingMessage, 'method' | 'url' | 'headers'>,
     body: Buffer,
+    wasAbandoned = false,
   ): Promise<Reply> {
     if (this.running >= maxConcurrent) throw new ChatError('STORE_UNAVAILABLE');
-    const headers = { ...pick(request, requestHeaders), [relayedHeader]: '1', 'content-length': body.length };
+    const headers = {
+      ...pick(request, requestHeaders),
+      [relayedHeader]: wasAbandoned ? abandoned : '1',
+      'content-length': body.length,
+    };
     this.running += 1;
     try {
       return await this.exchange(

@@ -16,6 +16,8 @@ export type SlackCall = {
   /** Begins the addresses that the bot is given. See `originOf`. */
   readonly origin: string;
   readonly warnings: Warnings;
+  /** Whether the sender has stopped waiting for the response. */
+  readonly isAbandoned?: () => boolean;
 };
 
 export type SlackMethod = {

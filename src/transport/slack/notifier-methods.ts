@@ -65,7 +65,7 @@ export async function updateOrAlert(request: SlackCall): Promise<object> {
   return responseFor(request, message, inspected);
 }
 
-async function webhookRequestOf({ call, args }: SlackCall): Promise<WebhookRequest> {
+async function webhookRequestOf({ call, args, isAbandoned }: SlackCall): Promise<WebhookRequest> {
   const markdown = args.text('markdown_text');
   const body = markdown === '' ? args.toJSON() : { blocks: [{ type: 'markdown', text: markdown }] };
   // The adapters of monitoring tools need to know that a post is a reply. The thread's number is passed beside the payload.
@@ -78,7 +78,7 @@ async function webhookRequestOf({ call, args }: SlackCall): Promise<WebhookReque
   for (const { accountId, username, deleted } of people)
     if (!deleted) json = json.replaceAll(`<@${slackId('U', accountId)}`, `<@${username}`);
   const { userAgent } = call;
-  return { payload: JSON.parse(json), userAgent, retries: isRetrying(userAgent) };
+  return { payload: JSON.parse(json), userAgent, retries: isRetrying(userAgent), isAbandoned };
 }
 
 /** Repeats the request's own text, and nothing that others have added to the message. */

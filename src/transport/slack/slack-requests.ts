@@ -4,6 +4,7 @@ import { ChatError } from '../../chat/errors/chat-error.js';
 import type { Chat } from '../../features/create-chat.js';
 import { authenticate } from '../../rpc/auth/authenticate.js';
 import { screenBody } from '../../rpc/auth/screen-request.js';
+import { isDisconnected } from '../../rpc/http/request-stream.js';
 import { RequestContext } from '../../rpc/request-context.js';
 import { parseArguments } from './arguments.js';
 import { errorName } from './error-names.js';
@@ -127,5 +128,6 @@ async function callMethod(
   if (caller.scope === undefined) throw new SlackError('not_allowed_token_type');
   response.setHeader('x-oauth-scopes', scopeNames[caller.scope]);
   const warnings = new Warnings();
-  return warnings.addedTo(await method.handle({ call, caller, args, origin, warnings }));
+  const isAbandoned = (): boolean => isDisconnected(request);
+  return warnings.addedTo(await method.handle({ call, caller, args, origin, warnings, isAbandoned }));
 }

@@ -14,6 +14,7 @@ import type { Plan, Report } from '../../paging/alerts/alert-event.js';
 import type { AlertSender } from '../../paging/alerts/alert-sender.js';
 import { requestLifetime } from '../../paging/alerts/alerts.js';
 import type { Alerts } from '../../paging/alerts/alerts.js';
+import { endsAnyOutage } from '../../paging/alerts/outage-order.js';
 import type { BotGuard } from '../bots/accounts/bot-guard.js';
 import { withNote } from '../bots/payloads/fit-text.js';
 import { withoutPage } from './formats/alert-text.js';
@@ -52,6 +53,8 @@ export type WebhookRequest = {
   readonly thread?: number;
   /** A conversation within the token's reach. Default: the bot's home group. */
   readonly conversationId?: string;
+  /** Whether the sender has stopped waiting for the response. */
+  readonly isAbandoned?: (() => boolean) | undefined;
 };
 
 type Dependencies = Pick<Core, 'context' | 'accesses' | 'messages' | 'changes'> & {
@@ -116,7 +119,7 @@ export class Webhooks {
   }
 
   /** Applies an event of PagerDuty's or Opsgenie's API, which pages whatever the token's settings are. */
-  async enqueue(caller: Caller, post: KeyedPost): Promise<void> {
+  async enqueue(caller: Caller, post: KeyedPost, isAbandoned?: () => boolean): Promise<void> {
     const { store } = this.parts.context;
     const [webhook, settings] = await Promise.all([this.begin(caller), readSettings(store, caller)]);
     await requireSchema(store, tables.escalation.sinceSchema);
@@ -125,7 +128,7 @@ export class Webhooks {
       ...post.event,
       key: `${post.format.toLowerCase()} ${settings.keyScope} ${post.event.key}`,
     };
-    await this.take(webhook, settings, { ...post, event }, { payload: undefined, pages: true });
+    await this.take(webhook, settings, { ...post, event }, { payload: undefined, pages: true, isAbandoned });
   }
 
   /** Fires a test alert from this person, and returns the number of its message. */
@@ -185,9 +188,14 @@ export class Webhooks {
     const sender = await this.senderOf(webhook, event?.action === 'resolve');
     const beforeMessage = async (): Promise<void> =>
       isAlert ? undefined : botGuard.requireNoLoop(caller, groupId, '');
+    // The sender may have reported another outage since. An error, so that the request's ID isn't marked as done.
+    const isOutdated = async (): Promise<boolean> =>
+      event && endsAnyOutage(event) && request.isAbandoned?.()
+        ? Promise.reject(new ChatError('REQUEST_CANCELLED'))
+        : false;
     const report = async (): Promise<number> =>
       (event ?? messageKey)
-        ? alerts.report(sender, { event, text, thread, messageKey, plan }, { beforeMessage })
+        ? alerts.report(sender, { event, text, thread, messageKey, plan }, { beforeMessage, isOutdated })
         : this.send(webhook, { ...post, text, thread, monitoring: isAlert });
     const work = async (): Promise<number> =>
       requestId !== '' && messageKey?.once === undefined ? alerts.once(sender, requestId, report) : report();

@@ -109,7 +109,8 @@ function asStep(before: AlertRecord, after: AlertRecord, { now }: Facts): AlertR
 /** Whether a repeat with the same text needs a step all the same. */
 function isDue(before: AlertRecord, { event, messageKey, plan }: Report, { now, page }: Facts): boolean {
   if (messageKey?.once === undefined && now - before.time >= hour) return true;
-  if (before.resolved || event?.action === 'resolve') return false;
+  if (event?.action === 'resolve') return before.urgentCount > 0;
+  if (before.resolved) return false;
   if (typeof plan.page !== 'number') return false;
   // `urgentCount` is 0 after a page was refused, which each repeat would report again.
   const isResolvedByHand = page === 'resolved' && before.urgentCount > 0 && before.pageTime === 0;

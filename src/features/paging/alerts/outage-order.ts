@@ -18,6 +18,11 @@ export function subjectOfRecovery(before: AlertRecord, event: AlertEvent): 'this
   return hasId || startTime >= before.startTime ? 'this' : 'earlier';
 }
 
+/** Whether the event is a recovery that doesn't tell which outage it ends. */
+export function endsAnyOutage({ action, endTime = 0, hasUniqueIds = false }: AlertEvent): boolean {
+  return action === 'resolve' && endTime === 0 && !hasUniqueIds;
+}
+
 export function isLateTrigger(
   before: AlertRecord,
   { hasUniqueIds, ids, startTime = 0 }: AlertEvent,

@@ -28,13 +28,21 @@ export function uptimeKumaPost(strict: PayloadPart): IncomingPost {
   const resolved = heartbeat.text('status') === statusUp;
   // Only a change of state is important, so an outage is told from a reminder even if the last recovery was lost.
   const ids = !resolved && heartbeat.text('important') === 'true' ? [heartbeat.text('time')] : [];
+  // The time is in UTC, and doesn't say so.
+  const [, day, clock] = /^(\d{4}-\d\d-\d\d) ([\d:.]{8,12})$/.exec(heartbeat.text('time')) ?? [];
+  const time = Date.parse(`${day}T${clock}Z`) || 0;
   const key = `monitor ${monitor.text('id')} ${monitor.text('name')}`;
   const tags = monitor.parts('tags').map((tag) => ({ name: tag.text('name'), value: tag.text('value') }));
   const labels = [{ name: 'monitor', value: monitor.text('name') }, ...tags];
   return {
     format: 'Uptime Kuma',
     text,
-    event: { ...singleAlert(key, resolved), ids, hasUniqueIds: true },
+    event: {
+      ...singleAlert(key, resolved),
+      ids,
+      hasUniqueIds: true,
+      [resolved ? 'endTime' : 'startTime']: time,
+    },
     alerts: [{ title: payload.text('msg'), labels, links: [] }],
     monitoring: true,
   };

@@ -5,6 +5,7 @@ import { screenBody } from '../../../../rpc/auth/screen-request.js';
 import { jsonReply, sendHeld } from '../../../../rpc/http/replies.js';
 import type { Reply } from '../../../../rpc/http/replies.js';
 import { bodyOf, maxBodyBytes } from '../../../../rpc/http/request-body.js';
+import { isAbandoned } from '../../../../rpc/http/webhook-relay.js';
 import { PayloadError } from '../../bots/payloads/payload.js';
 import type { KeyedPost } from '../formats/incoming-post.js';
 import { authenticateSender } from './authenticate-sender.js';
@@ -74,7 +75,7 @@ async function replyTo(
     const target = await relay?.targetFor(request);
     const reply =
       relay && target !== undefined
-        ? await relay.send(target, request, await read.whole())
+        ? await relay.send(target, request, await read.whole(), isAbandoned(request))
         : await apply(api, context, request, read);
     running.succeed();
     return reply;
@@ -129,7 +130,7 @@ async function apply(
         await refusals.note(caller, format, post.problem);
         return jsonReply(...api.refused('unsupported', post.problem));
       }
-      await webhooks.enqueue(caller, post);
+      await webhooks.enqueue(caller, post, () => isAbandoned(request));
       return api.accepted(post);
     } catch (error) {
       await refusals.report(caller, { error, format, isAlert: true, body: text });

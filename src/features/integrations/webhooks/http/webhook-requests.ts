@@ -4,6 +4,7 @@ import { ChatError } from '../../../../chat/errors/chat-error.js';
 import type { StatusCode } from '../../../../chat/errors/chat-error.js';
 import type { HttpContext } from '../../../../rpc/http/endpoint.js';
 import { isRetrying } from '../../../../rpc/http/retrying-senders.js';
+import { isAbandoned } from '../../../../rpc/http/webhook-relay.js';
 import { AlertBody } from './alert-body.js';
 import { jsonReply, sendHeld } from '../../../../rpc/http/replies.js';
 import type { Reply } from '../../../../rpc/http/replies.js';
@@ -76,7 +77,7 @@ async function replyTo(post: Post, context: WebhookContext): Promise<Reply> {
   try {
     const target = token === '' || misuse ? undefined : await relay?.targetFor(request);
     if (relay && target !== undefined) {
-      const relayed = await relay.send(target, request, await post.body());
+      const relayed = await relay.send(target, request, await post.body(), isAbandoned(request));
       running.succeed();
       return relayed;
     }
@@ -151,6 +152,7 @@ async function apply({ call }: WebhookContext, caller: Caller, post: Post): Prom
       requestId: String(requestId),
       userAgent,
       retries: isRetrying(userAgent),
+      isAbandoned: () => isAbandoned(request),
     };
   } catch (error) {
     const refused = { error, format: toolNamedBy(userAgent), isAlert: false, body };

@@ -110,6 +110,8 @@ export const incidentStories: readonly Scenario[] = [
       await rest(stage);
       const { pending } = await ben.call(UrgentService.method.listPendingUrgent, {});
       stage.expect('the page has ended', pending.length, 0);
+      const { incident } = await ann.call(IncidentService.method.getIncident, { conversationId });
+      stage.expect("the page's time is kept for the review", incident?.firstPageTime !== undefined, true);
       stage.expect(
         'it is listed as resolved',
         [await listed(ann), await listed(ann, { unresolved: true })],

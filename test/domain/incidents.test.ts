@@ -5,6 +5,7 @@ import { readRow } from '../../src/chat/store-access/read-rows.js';
 import { transact } from '../../src/chat/store-access/transaction.js';
 import { partitions } from '../../src/chat/tables/partitions.js';
 import { tables } from '../../src/chat/tables/tables.js';
+import { incidentFigures } from '../../src/client/incidents/figures.js';
 import { incidentTables } from '../../src/features/paging/incidents/tables.js';
 import { noticeTables } from '../../src/features/paging/notices/tables.js';
 import { incidentLimits } from '../../src/model/incidents/incident.js';
@@ -135,6 +136,33 @@ it('drops deleted messages from the timeline and the latest update', async () =>
       { type: 'alert', time, by: 'ann', acknowledgedBy: '', deleted: true },
       before[1],
     ]);
+});
+
+it('keeps the time to acknowledge when the pages are deleted, also after an import', async () => {
+  const { chat, store, clock, ann, ben, declare, say, timeline } = await startIncidents();
+  const { id } = await declare(ann, { usernames: ['ben', 'cat'] });
+  const page = async (text: string) => {
+    clock.now += minute;
+    return { conversationId: id, seq: (await say(ann, id, text, { content: any })).seq };
+  };
+  const remove = async ({ seq }: { seq: number }) => {
+    await chat.incidentJob.round();
+    await chat.messages.delete(ann, { conversationId: id, seqs: [seq], forEveryone: true });
+  };
+  const seconds = async (node = chat, caller = ann) =>
+    incidentFigures(await node.incidents.get(caller, id), await timeline(ann, id), 0).secondsToAcknowledge;
+  await remove(await page('@cat'));
+  const answered = await page('@ben');
+  expect(await seconds()).toBeUndefined();
+  clock.now += minute;
+  await chat.urgent.acknowledge(ben, answered);
+  expect(await seconds()).toBe(120);
+  await remove(answered);
+  expect(await seconds()).toBe(120);
+  const copy = await openStore();
+  await importText(copy, await exportText(store));
+  const { chat: imported } = await startChat({ store: copy, clock, isMyTurn });
+  expect(await seconds(imported, await login(imported, 'ann'))).toBe(120);
 });
 
 it('has no latest update after it is resolved or reopened without one, also after an import', async () => {

@@ -12,7 +12,7 @@ export function decodeIncident(field: api.Incident | undefined): Incident {
   return {
     ...pick(incident, 'conversationId', 'title', 'handle', 'lead', 'declareTime', 'joined', 'archived'),
     ...pick(incident, 'updateIntervalSeconds', 'announcementConversationId'),
-    ...pickIfSet(incident, 'resolveTime', 'updateDueTime'),
+    ...pickIfSet(incident, 'resolveTime', 'updateDueTime', 'firstPageTime', 'firstAnswerTime'),
     // A server could pass off an encrypted incident as public, to have its updates announced.
     visibility: isEncrypted(incident.conversationId) ? 'encrypted' : visibility,
     severity: severities.nameOf(incident.severity) ?? 'major',

@@ -17,7 +17,14 @@ export type IncidentFigures = {
 };
 
 export function incidentFigures(
-  { declareTime, resolveTime, lead, archived }: Incident,
+  {
+    declareTime,
+    resolveTime,
+    lead,
+    archived,
+    firstPageTime = Infinity,
+    firstAnswerTime = Infinity,
+  }: Incident,
   entries: readonly IncidentEntry[],
   now: Time,
 ): IncidentFigures {
@@ -27,10 +34,11 @@ export function incidentFigures(
       entry.type === 'alert' ? [entry] : entry.responders,
     )
     .flatMap(({ acknowledgeTime }) => acknowledgeTime ?? []);
-  const firstCall = Math.min(...calls.map(({ time }) => time));
-  const firstAnswer = Math.min(...answers);
+  const firstCall = Math.min(firstPageTime, ...calls.map(({ time }) => time));
+  const firstAnswer = Math.min(firstAnswerTime, ...answers);
   const isKnown =
-    answers.length > 0 && !calls.some((one) => one.type === 'alert' && one.deleted && one.time < firstAnswer);
+    firstAnswer < Infinity &&
+    !calls.some((one) => one.type === 'alert' && one.deleted && one.time < firstAnswer);
   const end = resolveTime ?? (archived ? undefined : now);
   return {
     ...(end !== undefined && { durationSeconds: secondsBetween(declareTime, end) }),

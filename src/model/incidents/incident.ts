@@ -32,6 +32,9 @@ export type Incident = {
   readonly lead: string;
   readonly declareTime: Time;
   readonly resolveTime?: Time;
+  /** When the first page was sent, and a page was first acknowledged, even if it has been deleted since. */
+  readonly firstPageTime?: Time;
+  readonly firstAnswerTime?: Time;
   readonly latestUpdate?: Message;
   readonly updateIntervalSeconds: number;
   readonly updateDueTime?: Time;

@@ -24,6 +24,8 @@ const schema = z.strictObject({
   update_interval_seconds: z.int().refine(isInterval),
   updates_outdated: z.literal(true).optional(),
   announcement_id: groupId.optional(),
+  first_page_time: laterTime.optional(),
+  first_answer_time: laterTime.optional(),
   changes: z.tuple([declaration], declaration.partial({ severity: true, status: true, lead: true })),
   messages: z.array(
     z.strictObject({
@@ -70,7 +72,7 @@ async function* readLines(reader: RowReader): AsyncGenerator<IncidentLine> {
   for (const id of [...ids].sort()) {
     const [own, head] = await read(reader, [incident.at(id), tables.groupHead.at(id)]);
     if (!own || head?.record.closed !== false) continue;
-    const { updateSeq, updateTime, intervalSeconds, announcementId } = own.record;
+    const { updateSeq, updateTime, intervalSeconds, announcementId, pageTime, answerTime } = own.record;
     const changes = (await all(reader.rows(change.range(id)))).map(({ record }) => ({
       ...{ time: isoTime(record.time), by: record.by },
       ...(record.severity && { severity: record.severity }),
@@ -83,6 +85,8 @@ async function* readLines(reader: RowReader): AsyncGenerator<IncidentLine> {
       ...{ update_time: isoTime(updateTime), update_interval_seconds: intervalSeconds },
       ...(updateSeq === 0 && marks.some(({ record }) => record.update) && { updates_outdated: true }),
       ...(announcementId !== '' && { announcement_id: announcementId }),
+      ...(pageTime > 0 && { first_page_time: isoTime(pageTime) }),
+      ...(answerTime > 0 && { first_answer_time: isoTime(answerTime) }),
       changes: changes as IncidentLine['changes'],
       messages: marks.map(({ parts, record }) => ({
         ...{ seq: parts[1], time: isoTime(record.time), by: record.by },
@@ -117,6 +121,8 @@ function toRows(line: IncidentLine): readonly NewEntry[] {
       ...{ resolveTime: resolution ? Date.parse(resolution.time) : 0, resolveSeq: 0 },
       updateSeq: line.updates_outdated ? 0 : (messages.findLast(({ update }) => update)?.seq ?? 0),
       updateTime: Date.parse(line.update_time),
+      pageTime: line.first_page_time ? Date.parse(line.first_page_time) : 0,
+      answerTime: line.first_answer_time ? Date.parse(line.first_answer_time) : 0,
       ...{ intervalSeconds: line.update_interval_seconds, announcementId: line.announcement_id ?? '' },
       ...{
         entryCount: changes.length + messages.length,

@@ -26,7 +26,7 @@ export function decodeAlert(alert: api.AlertReference | undefined): AlertReferen
 }
 
 export function encodeIncident(incident: Incident): MessageInitShape<typeof api.IncidentSchema> {
-  const { latestUpdate, resolveTime, updateDueTime, ...rest } = incident;
+  const { latestUpdate, resolveTime, updateDueTime, firstPageTime, firstAnswerTime, ...rest } = incident;
   return {
     ...rest,
     visibility: visibilities.valueOf(incident.visibility),
@@ -35,6 +35,8 @@ export function encodeIncident(incident: Incident): MessageInitShape<typeof api.
     declareTime: timestampFromMs(incident.declareTime),
     resolveTime: encodeTime(resolveTime),
     updateDueTime: encodeTime(updateDueTime),
+    firstPageTime: encodeTime(firstPageTime),
+    firstAnswerTime: encodeTime(firstAnswerTime),
     latestUpdate: latestUpdate && encodeMessage(latestUpdate),
   };
 }

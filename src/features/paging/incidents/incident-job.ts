@@ -7,7 +7,7 @@ import type { RowOf } from '../../../chat/tables/table.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { SingletonJob } from '../../../chat/tasks/singleton-job.js';
 import { linksTo } from './incident-index.js';
-import { endPages } from './incident-pages.js';
+import { endPages, keepPageTimes } from './incident-pages.js';
 import { incidentTables } from './tables.js';
 import type { UpdateReminders } from './update-reminders.js';
 
@@ -65,6 +65,7 @@ export class IncidentJob {
     if (isResolved && !isDeleted) await endPages(this.core, id, own.record.resolveSeq);
     const after = await this.reminders.follow(row);
     if (!after) return;
+    if (own && !isDeleted && (await keepPageTimes(store, own))) return this.settle(after);
     if (isDeleted || (!own && Math.abs(now() - row.record.time) > declarationLife)) await this.abandon(after);
     else if (isResolved) await this.retire(after, own);
   }

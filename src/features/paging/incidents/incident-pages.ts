@@ -1,8 +1,11 @@
 // A page is a person's urgent message in an incident's channel. Nothing marks it, so sending one costs nothing extra.
 import type { Core } from '../../../chat/chat-host.js';
+import type { Time } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { read } from '../../../chat/store-access/read-rows.js';
+import { tryTransact } from '../../../chat/store-access/transaction.js';
 import { untracked } from '../../../chat/tables/alert-tables.js';
+import type { RowOf } from '../../../chat/tables/table.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { isBot } from '../../../model/bots.js';
 import type { UrgentTarget } from '../../../model/content/urgent.js';
@@ -10,6 +13,8 @@ import type { Store } from '../../../storage/kv/store.js';
 import { incidentTables } from './tables.js';
 
 const attempts = 5;
+/** Urgent messages among which the first answer is looked for. */
+const maxFirstPages = 200;
 
 /** Leaves out the pages, which don't count as alerts. */
 export async function withoutPages<T extends UrgentTarget>(
@@ -53,6 +58,38 @@ export async function pagesAmong<T extends UrgentTarget>(
     messages.map((row) => row && tables.person.at(row.parts[0], row.record.sender)),
   );
   return all.filter((_, i) => known[i]?.isPersonal ?? !isBot(senders[i]?.record.username ?? ''));
+}
+
+/** Stores the times from which the review counts, because a deleted page leaves no trace. Returns whether it has tried to. */
+export async function keepPageTimes(
+  store: Store,
+  own: RowOf<typeof incidentTables.incident>,
+): Promise<boolean> {
+  const { parts, record } = own;
+  if (record.answerTime > 0) return false;
+  const [rows] = await read(store, [tables.alertHistory.range(parts[0]).first(maxFirstPages)]);
+  const pages = await pagesAmong(
+    store,
+    rows.map(({ parts: [conversationId, time, seq], record: history }) => ({
+      conversationId,
+      time,
+      seq,
+      ...history,
+    })),
+  );
+  const pageTime = earliest([record.pageTime, ...pages.map(({ time }) => time)]);
+  const answerTime = earliest(pages.map(({ acknowledgeTime }) => acknowledgeTime));
+  if (pageTime === record.pageTime && answerTime === 0) return false;
+  await tryTransact(store, (tx) => {
+    tx.replace(own, { ...record, pageTime, answerTime });
+    tx.useReserve();
+  });
+  return true;
+}
+
+/** 0 stands for no time. */
+function earliest(times: readonly Time[]): Time {
+  return times.filter((time) => time > 0).sort((a, b) => a - b)[0] ?? 0;
 }
 
 /** Cancels the pages up to a message number that ring, or that will ring again. */

@@ -111,6 +111,8 @@ export class IncidentReader {
       lead: lead?.username ?? '',
       declareTime: record.declareTime,
       ...(status === 'resolved' && { resolveTime: record.resolveTime }),
+      ...(record.pageTime > 0 && { firstPageTime: record.pageTime }),
+      ...(record.answerTime > 0 && { firstAnswerTime: record.answerTime }),
       ...(latestUpdate && { latestUpdate }),
       updateIntervalSeconds: record.intervalSeconds,
       ...(dueTime !== undefined && { updateDueTime: dueTime }),

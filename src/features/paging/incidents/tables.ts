@@ -31,6 +31,9 @@ export type IncidentRecord = {
   readonly lastNumber: number;
   /** A name for each of the latest changes, by which its retry is recognized. */
   readonly requests: readonly string[];
+  /** When the first page was sent, and a page was first acknowledged; 0: not yet. They outlast the messages. */
+  readonly pageTime: Time;
+  readonly answerTime: Time;
 };
 
 /** '' and 0: unchanged. The change with the number 1 is the declaration. */
@@ -69,22 +72,29 @@ export const incidentTables = {
   /** Every change of the next three tables checks and rewrites it. */
   incident: defineTable({
     key: keyIn.conversation('ic'),
-    record: defineRecord<IncidentRecord>('incident', 1, {
-      severity: oneOf(...incidentSeverities),
-      status: oneOf(...incidentStatuses),
-      lead: number,
-      declareTime: number,
-      changeTime: number,
-      resolveTime: number,
-      resolveSeq: number,
-      updateSeq: number,
-      updateTime: number,
-      intervalSeconds: number,
-      announcementId: text,
-      entryCount: number,
-      lastNumber: number,
-      requests: listOf(text),
-    }),
+    record: defineRecord<IncidentRecord>(
+      'incident',
+      2,
+      {
+        severity: oneOf(...incidentSeverities),
+        status: oneOf(...incidentStatuses),
+        lead: number,
+        declareTime: number,
+        changeTime: number,
+        resolveTime: number,
+        resolveSeq: number,
+        updateSeq: number,
+        updateTime: number,
+        intervalSeconds: number,
+        announcementId: text,
+        entryCount: number,
+        lastNumber: number,
+        requests: listOf(text),
+        pageTime: number,
+        answerTime: number,
+      },
+      { pageTime: { since: 2, before: 0 }, answerTime: { since: 2, before: 0 } },
+    ),
     sinceSchema: 8,
     changeEvent: {
       list: 'incidents',

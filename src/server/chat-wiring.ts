@@ -12,6 +12,7 @@ import { WebPush } from '../adapters/push/web-push.js';
 import { removeIndexes } from '../adapters/search-index/index-files.js';
 import { ProcessIndex } from '../adapters/search-index/process-index.js';
 import { SmtpMail } from '../adapters/smtp/smtp-mail.js';
+import { TokenFile } from '../adapters/smtp/token-file.js';
 import { SpaceLevel } from '../api/holdfast/v1/cluster_pb.js';
 import { nothingMissing } from '../chat/blob-replication/blob-reconciler.js';
 import type { BlobReconcilerOptions } from '../chat/blob-replication/blob-reconciler.js';
@@ -169,7 +170,15 @@ export class ChatWiring {
     const openMail = (settings: SmtpSettings): MailService => {
       detours?.relay.allow({ host: settings.host, port: settings.port, isMail: true });
       if (settings.oauth2) detours?.relay.allow(serviceOf(settings.oauth2.tokenUrl));
-      return this.deliveries.watchMail(new SmtpMail({ ...settings, detour }, now));
+      const mail = new SmtpMail(
+        { ...settings, detour, savedTokens: new TokenFile(this.parts.folder, logger) },
+        now,
+      );
+      mail.keepTokenAlive((err) => {
+        logger.warn({ err }, "could not renew the mail server's token; will retry");
+        this.deliveries.noteMailFailure();
+      });
+      return this.deliveries.watchMail(mail);
     };
     const { now, confirmedNow } = this.parts.backend.cluster.clock;
     const context = {

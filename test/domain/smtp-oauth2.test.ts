@@ -1,18 +1,21 @@
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { SmtpMail } from '../../src/adapters/smtp/smtp-mail.js';
+import { TokenFile } from '../../src/adapters/smtp/token-file.js';
+import type { SavedTokens } from '../../src/adapters/smtp/token-file.js';
 import { testEmail } from '../../src/features/messaging/notifications/email/email-templates.js';
 import { MailServer } from '../testkit/external/mail-server.js';
 import { startTokenEndpoint } from '../testkit/external/token-endpoint.js';
+import { temporaryFolder } from '../testkit/temporary-folder.js';
 
 /** A mail server, and a token endpoint that numbers its tokens. */
-async function start(refreshToken?: string) {
+async function start(refreshToken?: string, savedTokens?: SavedTokens) {
   const server = await MailServer.start();
   const world = Object.assign(await startTokenEndpoint(), { elapsed: 0 });
   const { tokenUrl, requests } = world;
   const oauth2 = { tokenUrl, clientId: 'chat', clientSecret: 's3+cr&t', refreshToken, scope: 'mail' };
   const mail = new SmtpMail(
-    { ...server.settings, user: 'chat@example.org', oauth2 },
+    { ...server.settings, user: 'chat@example.org', oauth2, savedTokens },
     Date.now,
     () => world.elapsed,
   );
@@ -53,6 +56,37 @@ it.each([true, false])(
     );
   },
 );
+
+it('goes on with the newest refresh token after a restart, until another one is entered', async () => {
+  const file = new TokenFile(await temporaryFolder(), { warn: () => expect.fail() });
+  const usedAfterStart = async (entered: string) => {
+    const { requests, send } = await start(entered, file);
+    await send();
+    return requests[0]?.refresh_token;
+  };
+  expect(await usedAfterStart('entered')).toBe('entered');
+  expect(await usedAfterStart('entered')).toBe('refresh1');
+  expect(await usedAfterStart('another')).toBe('another');
+});
+
+it("keeps the newest refresh token in memory if it can't be saved", async () => {
+  const { requests, world, send } = await start('entered', { read: () => Promise.resolve('saved') });
+  await send();
+  world.elapsed = 3_600_000;
+  await send();
+  expect(requests.map((one) => one.refresh_token)).toEqual(['saved', 'refresh1']);
+});
+
+it('uses the refresh token without any email, and tells when it no longer works', async () => {
+  const { world, mail } = await start('entered');
+  world.fault = [400, '{"error":"invalid_grant"}'];
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const failure = new Promise((resolve) => mail.keepTokenAlive(resolve));
+  vi.advanceTimersByTime(600_000);
+  expect(String(await failure)).toContain('get a new one');
+  mail.close();
+});
 
 it.each([
   [400, '{"error":"invalid_grant","error_description":"refresh0\\r\\nis old"}', 'get a new one; … is old'],

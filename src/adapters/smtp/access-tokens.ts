@@ -2,6 +2,7 @@ import type { OAuth2Settings } from '../../features/messaging/notifications/emai
 import type { Detour } from '../outbound-http/dial.js';
 import { requestUrl } from '../outbound-http/request-url.js';
 import type { UrlResponse } from '../outbound-http/request-url.js';
+import type { SavedTokens } from './token-file.js';
 
 const maxResponseLength = 65_536;
 /** Seconds for which a token counts as valid if the response does not say. */
@@ -28,6 +29,8 @@ export class AccessTokens {
   private cached: { readonly token: string; readonly renewAt: number } | undefined;
   private pending: Promise<string> | undefined;
   private refreshToken: string | undefined;
+  /** The saved token as last seen. */
+  private seen: string | undefined;
 
   /** `elapsed`: milliseconds of a monotonic clock. */
   constructor(
@@ -35,6 +38,7 @@ export class AccessTokens {
     private readonly elapsed: () => number,
     private readonly signal: AbortSignal,
     private readonly detour?: Detour,
+    private readonly saved?: SavedTokens,
   ) {
     this.refreshToken = settings.refreshToken;
   }
@@ -50,6 +54,10 @@ export class AccessTokens {
 
   private async renew(): Promise<string> {
     const began = this.elapsed();
+    const { refreshToken: entered } = this.settings;
+    const stored = entered && (await this.saved?.read(entered));
+    // Another sender of this process may have saved it. After a failure to save, the one in memory is newer.
+    if (stored && stored !== this.seen) this.refreshToken = this.seen = stored;
     const { status, body, problem = '' } = await this.request();
     if (status === 0) throw this.failure(problem);
     const fields = fieldsOf(body);
@@ -59,7 +67,10 @@ export class AccessTokens {
       const details = [`status ${status}`, error, remedy, fields.error_description];
       throw this.failure(details.filter((one) => typeof one === 'string').join('; '));
     }
-    if (this.refreshToken !== undefined && typeof next === 'string' && next !== '') this.refreshToken = next;
+    if (entered !== undefined && typeof next === 'string' && next !== '' && next !== this.refreshToken) {
+      this.refreshToken = next;
+      await this.saved?.save?.(entered, next);
+    }
     const lifetime = Number(seconds) > 0 ? Number(seconds) : defaultLifetime;
     this.cached = { token, renewAt: began + lifetime * 1_000 * renewAfter };
     return token;

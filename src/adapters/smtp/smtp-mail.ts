@@ -1,7 +1,9 @@
 import { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Semaphore } from '../../chat/concurrency/semaphore.js';
+import { Job } from '../../platform/jobs/job.js';
 import { withJitter } from '../../platform/retry/back-off.js';
+import { hour, minute } from '../../platform/time/durations.js';
 import type {
   Email,
   MailOutcome,
@@ -39,8 +41,26 @@ export class SmtpMail implements MailService {
     private readonly now: () => number = Date.now,
     elapsed: () => number = () => performance.now(),
   ) {
-    this.tokens =
-      settings.oauth2 && new AccessTokens(settings.oauth2, elapsed, this.stopping.signal, settings.detour);
+    const { oauth2, detour, savedTokens } = settings;
+    this.tokens = oauth2 && new AccessTokens(oauth2, elapsed, this.stopping.signal, detour, savedTokens);
+  }
+
+  /** Uses the refresh token once a day until `close`, because it can expire on a node that sends nothing for months. */
+  keepTokenAlive(onError: (error: unknown) => void): void {
+    const { tokens } = this;
+    if (!tokens || this.settings.oauth2?.refreshToken === undefined) return;
+    const job = new Job({
+      name: 'mail_token',
+      observer: undefined,
+      firstDelay: 10 * minute,
+      interval: (failures) => (failures === 0 ? 24 * hour : hour),
+      run: async () => {
+        await tokens.get();
+      },
+      onError,
+    });
+    job.start();
+    this.stopping.signal.addEventListener('abort', () => void job.close());
   }
 
   get digestsPerMinute(): number | undefined {

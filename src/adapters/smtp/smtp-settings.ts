@@ -1,5 +1,6 @@
 import type { MailLogin } from '../../features/messaging/notifications/email/mail-service.js';
 import type { Detour } from '../outbound-http/dial.js';
+import type { SavedTokens } from './token-file.js';
 
 export type SmtpSettings = MailLogin & {
   /** As in `MailService`. */
@@ -8,4 +9,6 @@ export type SmtpSettings = MailLogin & {
   readonly patience?: number;
   /** Default: only this node connects. */
   readonly detour?: Detour | undefined;
+  /** Default: a new refresh token is kept only in memory. */
+  readonly savedTokens?: SavedTokens | undefined;
 };

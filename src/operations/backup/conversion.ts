@@ -57,6 +57,7 @@ const derivedNames = [
   'import',
   'public-certificates',
   'operator-contacts.json',
+  'mail-token.json',
   'outage.json',
   'conditions.json',
 ];

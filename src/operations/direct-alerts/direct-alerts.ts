@@ -5,6 +5,7 @@ import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Logger } from 'pino';
+import { TokenFile } from '../../adapters/smtp/token-file.js';
 import { within } from '../../chat/concurrency/within.js';
 import type { Contacts } from '../../features/paging/operator-contacts/operator-contacts.js';
 import { Job } from '../../platform/jobs/job.js';
@@ -76,7 +77,7 @@ export class DirectAlerts {
     this.origin = { workspace: config.url === undefined ? hostname() : new URL(config.url).hostname, nodeId };
     this.file = new ContactFile(folder, config.alertWebhook !== undefined);
     this.outageFile = new OutageFile(folder, options.runtimeFolder);
-    this.recipients = new Recipients(config, () => this.now(), logger);
+    this.recipients = new Recipients(config, () => this.now(), logger, new TokenFile(folder, logger));
     this.job = new Job({
       name: 'direct_alerts',
       observer: undefined,

@@ -5,6 +5,7 @@ import { Phones } from '../../adapters/phones/phones.js';
 import { PushPost } from '../../adapters/push/push-post.js';
 import { WebPush } from '../../adapters/push/web-push.js';
 import { SmtpMail } from '../../adapters/smtp/smtp-mail.js';
+import type { SavedTokens } from '../../adapters/smtp/token-file.js';
 import type { SmtpSettings } from '../../adapters/smtp/smtp-settings.js';
 import { encodePayload } from '../../features/messaging/notifications/push/encode-payload.js';
 import type {
@@ -53,6 +54,7 @@ export class Recipients {
     private readonly config: Pick<Config, 'mail' | 'push' | 'paging' | 'alertWebhook'>,
     private readonly now: () => number,
     logger: Pick<Logger, 'warn'>,
+    private readonly savedTokens: SavedTokens,
   ) {
     const { push } = config;
     const elapsed = (): number => performance.now();
@@ -102,7 +104,10 @@ export class Recipients {
     const settings = JSON.stringify(server);
     if (this.mail?.settings !== settings) {
       this.mail?.service.close();
-      this.mail = { settings, service: new SmtpMail({ ...server, patience: mailTimeout }, this.now) };
+      this.mail = {
+        settings,
+        service: new SmtpMail({ ...server, patience: mailTimeout, savedTokens: this.savedTokens }, this.now),
+      };
     }
     return this.mail.service;
   }

@@ -45,6 +45,11 @@ export class DeliveryHealth {
     return conditions;
   }
 
+  /** For a failure that would also stop the next email. */
+  noteMailFailure(): void {
+    this.mail.note('', true);
+  }
+
   watchMail(service: MailService): MailService {
     return {
       digestsPerMinute: service.digestsPerMinute,

@@ -1,4 +1,5 @@
 import { AccessTokens } from '../../../adapters/smtp/access-tokens.js';
+import { readSavedToken } from '../../../adapters/smtp/token-file.js';
 import { formatAddress } from '../../../cluster/etcd-supervisor/peers.js';
 import type { CheckContext } from '../check-context.js';
 import { failure, ok, skipped } from '../finding.js';
@@ -6,12 +7,15 @@ import type { Finding } from '../finding.js';
 import { Unavailable, attempt } from '../probes/attempt.js';
 
 /** Connects to the mail server and logs in. Sends no mail. */
-export async function checkMail({ config: { mail }, network }: CheckContext): Promise<Finding[]> {
+export async function checkMail({ config: { mail }, folder, network }: CheckContext): Promise<Finding[]> {
   if (!mail) return [skipped('Not checked', 'the configuration file has no mail server')];
   const { Sending } = await import('../../../adapters/smtp/sending.js');
   // Mail servers delay their greeting and failed logins on purpose.
   const outcome = await attempt(2 * network.timeout, async (signal) => {
-    const tokens = mail.oauth2 && new AccessTokens(mail.oauth2, () => performance.now(), signal);
+    // It saves nothing, because the server couldn't read a file that another user has written.
+    const saved = { read: async (entered: string) => readSavedToken(folder, entered) };
+    const tokens =
+      mail.oauth2 && new AccessTokens(mail.oauth2, () => performance.now(), signal, undefined, saved);
     const sending = new Sending(mail, tokens, async () => Promise.resolve());
     signal.addEventListener('abort', () => sending.stop());
     return sending.verify();

@@ -1,0 +1,53 @@
+import { createHash } from 'node:crypto';
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Logger } from 'pino';
+import { z } from 'zod';
+import { replaceFile } from '../../platform/folder/replace-file.js';
+
+/** `origin`: a hash of the token that was entered. */
+const schema = z.object({ version: z.literal(1), origin: z.string(), token: z.string().min(1) });
+
+/** Where the newest successor of an entered refresh token outlasts the process. */
+export interface SavedTokens {
+  read(entered: string): Promise<string | undefined>;
+  /** Never throws. */
+  save?(entered: string, token: string): Promise<void>;
+}
+
+/** It is on each server's own disk, so that outage alerts and `doctor` can use it without the store. */
+export class TokenFile implements SavedTokens {
+  constructor(
+    private readonly folder: string,
+    private readonly logger: Pick<Logger, 'warn'>,
+  ) {}
+
+  async read(entered: string): Promise<string | undefined> {
+    return readSavedToken(this.folder, entered);
+  }
+
+  async save(entered: string, token: string): Promise<void> {
+    const content: z.input<typeof schema> = { version: 1, origin: hashOf(entered), token };
+    await replaceFile(pathIn(this.folder), `${JSON.stringify(content)}\n`).catch((err: unknown) =>
+      this.logger.warn({ err }, "could not save the mail server's new refresh token"),
+    );
+  }
+}
+
+/** Undefined if the file is missing or damaged, or another token has been entered since. */
+export async function readSavedToken(folder: string, entered: string): Promise<string | undefined> {
+  try {
+    const { origin, token } = schema.parse(JSON.parse(await readFile(pathIn(folder), 'utf8')));
+    return origin === hashOf(entered) ? token : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function pathIn(folder: string): string {
+  return join(folder, 'mail-token.json');
+}
+
+function hashOf(token: string): string {
+  return createHash('sha256').update(token).digest('base64url');
+}

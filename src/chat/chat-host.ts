@@ -147,6 +147,7 @@ export class ChatHost {
       loginRule: {
         require: async (accountId) => hooks.one('loginRule').require(accountId),
         hasProvider: async (accountId) => hooks.one('loginRule').hasProvider(accountId),
+        requireTokenOwner: async (accountId) => hooks.one('loginRule').requireTokenOwner(accountId),
         breakGlass: async (attempt) => hooks.one('loginRule').breakGlass(attempt),
       },
       directoryLogin: () => hooks.all('directoryLogin')[0],

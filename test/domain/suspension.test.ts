@@ -6,12 +6,15 @@ import { tables } from '../../src/chat/tables/tables.js';
 import { isSuspended } from '../../src/chat/service/suspension.js';
 import { IdentityLinks } from '../../src/features/identity/single-sign-on/identities/identity-links.js';
 import { readRows } from '../../src/chat/store-access/read-rows.js';
+import { deleteRows } from '../../src/chat/store-access/transaction.js';
 import { signInTables } from '../../src/features/identity/single-sign-on/tables.js';
+import { connect } from '../testkit/client/api-client.js';
 import { backupText, restoreText } from '../testkit/data/backup.js';
 import { bodyOf, exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { actorOf, operator, reasonOf } from '../testkit/domain/admin.js';
 import { start } from '../testkit/domain/provider-nodes.js';
 import { password } from '../testkit/domain/test-chat.js';
+import { openPorts } from '../testkit/server/chat-ports.js';
 
 /** Ann and Ben are owners with passwords. */
 async function withOwners(options: Parameters<typeof start>[0] = {}) {
@@ -149,6 +152,21 @@ it.each([true, false])(
     expect(await isSuspended(store, caller.accountId)).toBe(false);
   },
 );
+
+it("pauses an on-call token while its owner's provider can't be asked about them", async () => {
+  const { one, store, enter } = await start();
+  const { caller } = await enter('ann');
+  const { token } = await one.sessions.opening.openOnCallToken(caller, 'ci');
+  const { onCall } = connect((await openPorts(() => one)).address);
+  const use = async () => onCall.listSchedules({}, { headers: { authorization: `Bearer ${token}` } });
+  await one.sessions.logout(caller);
+  await use();
+  // As when the refresh token has expired.
+  await deleteRows(store, await readRows(store, signInTables.session.range()));
+  await expect(use()).rejects.toThrow('paused');
+  await enter('ann');
+  await use();
+});
 
 it('ends the on-call token of a leaver whom the provider may not suspend', async () => {
   const { one, enter, refuse } = await start({ recheckInterval: 100, isExclusive: false, suspends: false });

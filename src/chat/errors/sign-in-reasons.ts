@@ -12,6 +12,10 @@ export const signInReasons = {
     'PERMISSION_DENIED',
     "You can't do this with emergency access. Wait until normal sign-in works again.",
   ],
+  ON_CALL_TOKEN_PAUSED: [
+    'PERMISSION_DENIED',
+    "This on-call token is paused because its owner's single sign-on has expired. It works again when they sign in.",
+  ],
   ON_CALL_TOKEN_RESTRICTED: [
     'PERMISSION_DENIED',
     "An on-call token can't do this. Sign in with your account instead.",

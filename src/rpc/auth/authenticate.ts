@@ -18,7 +18,7 @@ export type Freshness = 'current' | 'cached' | 'patient';
 /**
  * Checks the session, and what the rules allow it. `request`: checked against the reach of a bot's token.
  * Throws the errors of `callerOf` and CALLS_TOO_MANY, for bots BOT_SCOPE_DENIED, BOT_TOO_FAST or CONVERSATION_NOT_FOUND,
- * for break-glass sessions BREAK_GLASS_RESTRICTED, and for on-call tokens ON_CALL_TOKEN_RESTRICTED.
+ * for break-glass sessions BREAK_GLASS_RESTRICTED, and for on-call tokens ON_CALL_TOKEN_RESTRICTED or ON_CALL_TOKEN_PAUSED.
  */
 export async function authenticate(
   call: RequestContext,
@@ -42,6 +42,7 @@ export async function authenticate(
   if (caller.breakGlassUntil !== undefined && !rules.breakGlass)
     throw new ChatError('BREAK_GLASS_RESTRICTED');
   if (caller.onCallToken && !rules.onCallTokens) throw new ChatError('ON_CALL_TOKEN_RESTRICTED');
+  if (caller.onCallToken) await chat.sessions.requireTokenOwner(caller);
   return caller;
 }
 

@@ -15,6 +15,8 @@ export interface LocalLoginRule {
   require(accountId: string): Promise<void>;
   /** Whether the account is linked to a provider or a directory. */
   hasProvider(accountId: string): Promise<boolean>;
+  /** For each use of an on-call token. Throws ON_CALL_TOKEN_PAUSED. */
+  requireTokenOwner?(accountId: string): Promise<void>;
   /** For people whom `require` refuses. Undefined if no provider is down. Throws ChatError. */
   breakGlass?(attempt: BreakGlassAttempt): Promise<OpenedSession | undefined>;
 }

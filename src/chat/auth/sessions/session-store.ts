@@ -72,7 +72,7 @@ export class SessionStore {
     private readonly context: ChatContext,
     guard: LoginGuard,
     log: Pick<SignInLog, 'note'>,
-    passwordRule: LocalLoginRule,
+    private readonly passwordRule: LocalLoginRule,
     directory: () => DirectoryAuthenticator | undefined = () => undefined,
     /** Must not throw. */
     onNewDevice: (opened: NewDevice) => Promise<void> = () => Promise.resolve(),
@@ -131,6 +131,11 @@ export class SessionStore {
       : this.renew(token, parsed, address);
     if (!(isStrict && patient)) this.reads.now();
     return renewed;
+  }
+
+  /** For each use of an on-call token. Throws ON_CALL_TOKEN_PAUSED. */
+  async requireTokenOwner({ accountId }: Caller): Promise<void> {
+    await this.passwordRule.requireTokenOwner?.(accountId);
   }
 
   /** Call this once for each request that could wait for others. Returns whether it should. */

@@ -108,6 +108,7 @@ export const singleSignOnFeature = defineFeature({
         loginRule: {
           require: async (accountId) => passwordRule.require(accountId),
           hasProvider: async (accountId) => (await links.of(accountId)).length > 0,
+          requireTokenOwner: async (accountId) => oidc.leavers.requireTokenOwner(accountId, providers),
           breakGlass: async (attempt) => breakGlass.login(attempt),
         },
         async forgetAccount(accountId) {

@@ -1,18 +1,20 @@
 import { allSessions } from '../../../../chat/auth/sessions/session-opening.js';
 import type { Core } from '../../../../chat/chat-host.js';
 import type { Suspension } from '../../../../chat/context/types.js';
+import { ChatError } from '../../../../chat/errors/chat-error.js';
 import { findAccount, findProfile } from '../../../../chat/people/account-lookup.js';
 import { foldUsername } from '../../../../chat/people/username.js';
 import { tables } from '../../../../chat/tables/tables.js';
 import { noteVerdict } from '../break-glass/break-glass-grants.js';
 import { readStaff } from '../../../../chat/service/staff.js';
 import { forgetSuspension, isSuspended } from '../../../../chat/service/suspension.js';
-import { readRow } from '../../../../chat/store-access/read-rows.js';
+import { readRow, readRows } from '../../../../chat/store-access/read-rows.js';
 import { hasSchema } from '../../../../chat/store-access/schema.js';
 import { directoryId } from '../identities/directory.js';
 import type { IdentityLinks } from '../identities/identity-links.js';
 import type { PasswordRule } from '../identities/password-rule.js';
 import type { SignInProvider } from '../identities/sign-in-provider.js';
+import { signInTables } from '../tables.js';
 
 type Parts = Pick<Core, 'context' | 'service' | 'sessions'> & {
   readonly links: IdentityLinks;
@@ -86,6 +88,25 @@ export class ProviderLeavers {
       { accountId, provider: provider.id },
       'revoked the on-call tokens of an account that its sign-in provider has rejected',
     );
+  }
+
+  /** Throws ON_CALL_TOKEN_PAUSED if the person is signed out, and their provider can't be asked whether they have left. */
+  async requireTokenOwner(accountId: string, providers: readonly SignInProvider[]): Promise<void> {
+    const { context, links } = this.parts;
+    const { store, now } = context;
+    const own = providers.length > 0 ? await links.of(accountId) : [];
+    const provider = providers.find(({ id }) => own.some(({ record }) => record.provider === id));
+    if (!provider) return;
+    const [sessions, checked, profile] = await Promise.all([
+      allSessions(store, accountId),
+      readRows(store, signInTables.session.range(accountId)),
+      findProfile(store, accountId),
+    ]);
+    const isKnown =
+      checked.some(({ record }) => record.refreshToken.length > 0) ||
+      sessions.some(({ onCallToken, expireTime }) => !onCallToken && expireTime > now()) ||
+      (await this.isIndependent(accountId, profile?.record.username ?? '', provider));
+    if (!isKnown) throw new ChatError('ON_CALL_TOKEN_PAUSED');
   }
 
   /** The person has signed in through the provider. */

@@ -1,5 +1,6 @@
 // What happens around a page must not end it or hold it up unnoticed (G14, G16).
-import { expect, it, vi } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { ReopeningTimers } from '../../src/features/paging/escalation/reopening-timers.js';
 import { operator } from '../testkit/domain/admin.js';
 import { FakeProviders } from '../testkit/domain/fake-providers.js';
 import { startPaging } from '../testkit/domain/paging-world.js';
@@ -189,6 +190,39 @@ it("doesn't lengthen a snooze after the clock is set back", async () => {
   monotonic.now += 600_000;
   await expect.poll(async () => stateOf(short)).toBe('open');
   expect(await stateOf(long)).toBe('acknowledged');
+});
+
+it("doesn't lengthen a snooze if the clock is set back before this node leads", async () => {
+  const node = { elapsed: 0, leads: false };
+  const take = vi.spyOn(ReopeningTimers.prototype, 'take');
+  onTestFinished(() => take.mockRestore());
+  const { chat, clock, ben, cat, send } = await startPaging({
+    leads: () => node.leads,
+    context: { elapsed: () => node.elapsed },
+  });
+  const [short, long] = [await send('@cat short'), await send('@cat long')];
+  const stateOf = async (target: typeof short) => (await chat.urgent.get(ben, target)).urgent.state;
+  await chat.urgent.snooze(cat, { ...short, requestId: 'r' }, 600);
+  await chat.urgent.snooze(cat, { ...long, requestId: 'r' }, 900);
+  await expect.poll(() => take.mock.calls.length).toBe(2);
+  // Ten minutes pass, and the clock is set back by five.
+  node.elapsed += 600_000;
+  clock.now += 300_000;
+  node.leads = true;
+  await expect.poll(async () => stateOf(short)).toBe('open');
+  expect(await stateOf(long)).toBe('acknowledged');
+});
+
+it('ends a snooze after a restart if the clock was set back to before its start', async () => {
+  const { chat, clock, ben, cat, send, startNode } = await startPaging({ leads: () => false });
+  const [before, after] = [await send('@cat before'), await send('@cat after')];
+  const stateOf = async (target: typeof before) => (await chat.urgent.get(ben, target)).urgent.state;
+  await chat.urgent.snooze(cat, { ...before, requestId: 'r' }, 600);
+  clock.now -= hour / 2;
+  await chat.urgent.snooze(cat, { ...after, requestId: 'r' }, 600);
+  await startNode(() => true);
+  await expect.poll(async () => stateOf(before)).toBe('open');
+  expect(await stateOf(after)).toBe('acknowledged');
 });
 
 it("doesn't hold back a repeated call after the clock is set back", async () => {

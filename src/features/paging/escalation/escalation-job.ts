@@ -15,8 +15,9 @@ import { escalationChange } from './open-escalation.js';
 import type { Attempt, EscalationChange, OpenEscalation } from './open-escalation.js';
 import { Recoveries } from './recoveries.js';
 import type { RecoveriesDependencies } from './recoveries.js';
+import { ReopeningTimers } from './reopening-timers.js';
 import { reopeningChange } from './reopenings.js';
-import type { PlannedReopening, Reopenings } from './reopenings.js';
+import type { Reopenings } from './reopenings.js';
 import { Silencer } from './silencer.js';
 import type { UrgentChannels } from './urgent-channels.js';
 
@@ -35,9 +36,6 @@ type EscalationJobDependencies = RecoveriesDependencies &
     readonly messagePages: MessagePages;
   };
 
-/** `origin`: the time minus the monotonic clock, when the job learned of the reopening. */
-type WatchedReopening = PlannedReopening & { readonly origin: number };
-
 /** Keeps G14 and G16. One node loads the open escalations, follows their changes, and starts a task for all that is due. */
 export class EscalationJob {
   readonly ignoresMessages = true;
@@ -45,13 +43,13 @@ export class EscalationJob {
   private readonly tasks: EscalationTasks;
   private readonly silencer: Silencer;
   private readonly recoveries: Recoveries;
+  private readonly timers: ReopeningTimers;
   private readonly delivery: AttemptDelivery;
   private readonly open = new Map<string, OpenEscalation>();
-  private readonly planned = new Map<string, WatchedReopening>();
   /** When to look for people who have come on call or left, by tag. Without an entry for its stage, an escalation is due now. */
   private readonly handoffs = new Map<string, { readonly stage: string; time: Time }>();
   /** Undefined until the escalations are loaded. */
-  private changes: (EscalationChange | PlannedReopening)[] | undefined;
+  private changes: EscalationChange[] | undefined;
   private lastSweep: number;
 
   constructor(private readonly parts: EscalationJobDependencies) {
@@ -63,7 +61,7 @@ export class EscalationJob {
       firstDelay: 0,
       cooldown: 20,
       run: async () => this.run(),
-      hasPlans: () => this.open.size + this.planned.size > 0 || this.recoveries.hasPlans,
+      hasPlans: () => this.open.size > 0 || this.timers.hasPlans || this.recoveries.hasPlans,
       onSkip: () => (this.changes = undefined),
       onError: (error, failures) => {
         this.changes = undefined;
@@ -74,6 +72,7 @@ export class EscalationJob {
     this.tasks = new EscalationTasks(context, this.job, () => (this.changes = undefined));
     this.silencer = new Silencer(parts, this.tasks);
     this.recoveries = new Recoveries(parts, this.tasks);
+    this.timers = new ReopeningTimers(parts, this.tasks);
     this.delivery = new AttemptDelivery(parts, this.tasks, this.silencer);
   }
 
@@ -87,15 +86,17 @@ export class EscalationJob {
   /** Undefined: the feed has missed changes. */
   take(batch: ChangeBatch | undefined): void {
     if (!batch) this.changes = undefined;
+    const planned = (batch?.changes ?? []).flatMap((change) => reopeningChange(change) ?? []);
+    for (const one of planned) this.timers.take(one);
     if (!batch || !this.changes) return;
     for (const change of batch.changes) {
-      const found = escalationChange(change) ?? reopeningChange(change);
+      const found = escalationChange(change);
       if (found) this.changes.push(found);
       else if (shiftTables.some((table) => table.has(change.key))) this.handoffs.clear();
       else if (tables.member.has(change.key)) this.reviewShiftsIn(tables.member.partsOf(change.key)[0]);
       else this.recoveries.take(change);
     }
-    if (this.changes.length > 0 || this.recoveries.hasPlans) this.job.wake();
+    if (this.changes.length + planned.length > 0 || this.recoveries.hasPlans) this.job.wake();
   }
 
   async close(): Promise<void> {
@@ -108,7 +109,7 @@ export class EscalationJob {
     if (!this.changes) await withReadBarrier(async () => this.load());
     for (const change of this.changes?.splice(0) ?? []) this.apply(change);
     this.startDue();
-    this.reopenDue();
+    this.timers.startDue();
     this.followShifts();
     this.silencer.startDue();
     this.recoveries.startDue();
@@ -118,39 +119,18 @@ export class EscalationJob {
     }
   }
 
-  private apply(change: EscalationChange | PlannedReopening): void {
-    const tag = urgentTag(change);
-    if ('open' in change) {
-      const { open, ...target } = change;
-      if (open) this.open.set(tag, open);
-      else this.open.delete(tag);
-      if (!open) this.handoffs.delete(tag);
-      this.silencer.review(target);
-    } else if (change.time === undefined) this.planned.delete(tag);
-    else {
-      const { now, elapsed } = this.parts.context;
-      this.planned.set(tag, { ...change, origin: now() - elapsed() });
-    }
+  private apply({ open, ...target }: EscalationChange): void {
+    const tag = urgentTag(target);
+    if (open) this.open.set(tag, open);
+    else this.open.delete(tag);
+    if (!open) this.handoffs.delete(tag);
+    this.silencer.review(target);
   }
 
   /** Drops an escalation that a read has found ended, unless the feed has changed it since: it may have opened again. */
   private forget(one: OpenEscalation | undefined): void {
     if (!one || this.open.get(urgentTag(one)) !== one) return;
     this.apply({ conversationId: one.conversationId, seq: one.seq, open: undefined });
-  }
-
-  private reopenDue(): void {
-    const { context, reopenings } = this.parts;
-    for (const [tag, one] of this.planned) {
-      const now = context.now();
-      // A clock that is set back must not lengthen a snooze.
-      if ((one.time ?? Infinity) > now + leadOf(one.origin + context.elapsed(), now)) continue;
-      this.tasks.spawn(`reopen ${tag}`, async () => {
-        if (!(await reopenings.wake(one, one.time)) && this.planned.get(tag) === one)
-          this.planned.delete(tag);
-        return true;
-      });
-    }
   }
 
   private followShifts(): void {
@@ -178,9 +158,8 @@ export class EscalationJob {
   private async load(): Promise<void> {
     this.changes = [];
     this.open.clear();
-    this.planned.clear();
     this.handoffs.clear();
-    for (const one of await this.parts.reopenings.list()) this.apply(one);
+    await this.timers.load();
     for (const one of await this.parts.escalations.list()) this.open.set(urgentTag(one), one);
     await this.silencer.load();
     await this.recoveries.load();

@@ -4,6 +4,7 @@ import type { Time } from '../../../chat/context/types.js';
 import { urgentIn } from '../../../chat/message-log/message-content.js';
 import { readRow, readIntactRows } from '../../../chat/store-access/read-rows.js';
 import { tables } from '../../../chat/tables/tables.js';
+import { leadOf } from '../../../chat/tables/urgent-tables.js';
 import { readPointers } from '../../../chat/urgent/escalation-pointers.js';
 import { isOutdatedReopening } from '../../../chat/urgent/is-outdated.js';
 import { planReopening } from '../../../chat/urgent/reopening-plan.js';
@@ -54,7 +55,8 @@ export class Reopenings {
     const urgent = state && urgentIn(state.record);
     if (!state || urgent?.reopenTime === undefined) return false;
     const { reopenTime: time, endTime = 0, endedBy, snoozed, stepsBegun } = urgent;
-    if (time > context.now() && time !== passed) return true;
+    // After a clock was set back, nobody knows how long the message has waited.
+    if (time > context.now() && time !== passed && leadOf(endTime, context.now()) === 0) return true;
     const commit = async (outcome: Wake['outcome'], tells: boolean): Promise<boolean> => {
       // The notice comes first, because no row would be left to remind the next leader.
       const isTold = tells && (await tellAbout(notices, state, 'page-unresolved', time)) !== undefined;

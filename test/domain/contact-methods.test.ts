@@ -6,6 +6,7 @@ import { tables } from '../../src/chat/tables/tables.js';
 import { readAllRecipients, updateMethod } from '../../src/features/paging/contact-methods/contact-rows.js';
 import type { PageState } from '../../src/features/paging/contact-methods/paging-providers.js';
 import { parseReply } from '../../src/features/paging/contact-methods/reply-codes.js';
+import { readContacts } from '../../src/features/paging/contact-methods/contact-rows.js';
 import { contactTables } from '../../src/features/paging/contact-methods/tables.js';
 import type { ContactKind } from '../../src/model/content/urgent-timeline.js';
 import { pagingConditions } from '../../src/operations/health/paging-conditions.js';
@@ -459,7 +460,8 @@ it.each(['verified here', 'added by 0.5.0'])(
         for (const method of row.record.methods) Reflect.deleteProperty(method, 'server');
         tx.put(row, row.record);
       });
-      await methods.test(cat, id);
+      const serverOf = async () => (await readContacts(store, cat.accountId)).methods[0]?.server;
+      await expect.poll(serverOf).toBe(providers.ntfyUrl);
     }
     const standing = async () => [await states(), (await methods.withMethod([cat.accountId])).size];
     providers.ntfyUrl = 'https://other.example';

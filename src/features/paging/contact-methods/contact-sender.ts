@@ -2,7 +2,7 @@ import { setMaxListeners } from 'node:events';
 import type { ChatContext } from '../../../chat/context/chat-context.js';
 import type { ContactKind, DeliveryResult } from '../../../model/content/urgent-timeline.js';
 import type { Notices } from '../notices/notices.js';
-import { noteServer, readContacts, updateMethod } from './contact-rows.js';
+import { readContacts, updateMethod } from './contact-rows.js';
 import type { Recipient } from './contact-rows.js';
 import type { OutgoingPage, PageState, PagingProviders, SendResult } from './paging-providers.js';
 import type { ProviderHealth } from './provider-health.js';
@@ -46,7 +46,6 @@ export class ContactSender {
     const { context, providers, health } = this.dependencies;
     const { accountId, language, method } = to;
     const { kind, address } = method;
-    const server = providers.ntfyUrl;
     const result = await providers.send({ ...words, kind, address, language }, this.signal);
     // Closing fails the request, which says nothing about the provider.
     if (this.signal.aborted) return result;
@@ -58,8 +57,6 @@ export class ContactSender {
         const isUnreported = words.purpose === 'test' && !providers.callsBack(kind);
         if (!isPhone(kind) || isUnreported) await health.note(kind, undefined);
         if (!isPhone(kind) || words.purpose === 'test') await this.setState(accountId, method, 'ready');
-        if (server !== undefined && words.purpose !== 'code')
-          await noteServer(context.store, accountId, method, server);
         // A crash during an earlier recovery may have left the notice.
         if (words.purpose === 'test' && (await this.dependencies.notices.has(accountId, brokenNotice.kind)))
           await this.withdrawNotice(accountId);

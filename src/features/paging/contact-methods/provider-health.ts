@@ -9,7 +9,7 @@ import type { ContactKind } from '../../../model/content/urgent-timeline.js';
 import { timeoutSignal } from '../../../platform/jobs/timeout-signal.js';
 import { day } from '../../../platform/time/durations.js';
 import type { ChangeBatch } from '../../../storage/kv/store.js';
-import { readAllRecipients, readPagingSettings } from './contact-rows.js';
+import { noteServer, readAllRecipients, readPagingSettings } from './contact-rows.js';
 import type { Recipient } from './contact-rows.js';
 import type { PagingFailure, PagingProviders } from './paging-providers.js';
 import { countWithin, isPhone, workspace, workspaceLimit } from './send-limits.js';
@@ -53,7 +53,9 @@ export class ProviderHealth {
       run: async () => {
         if (!this.isStale) return;
         this.isStale = false;
-        this.facts = await this.readFacts();
+        const recipients = await readAllRecipients(dependencies.context.store);
+        this.facts = await this.readFacts(recipients);
+        await this.noteServers(recipients);
       },
       onError: () => (this.isStale = true),
       onSkip: () => {
@@ -130,6 +132,15 @@ export class ProviderHealth {
       if (before >= minFailures && age < rewriteDelay && isRejected === last?.isRejected) return;
       tx.put(place, { failures: before + 1, isRejected, cause: failure.cause, time: now() });
     });
+  }
+
+  /** Binds the topics that name no ntfy server to the present one, so that a change of it is noticed. */
+  private async noteServers(recipients: readonly Recipient[]): Promise<void> {
+    const { context, providers } = this.dependencies;
+    const server = providers.ntfyUrl;
+    if (server === undefined) return;
+    for (const { accountId, method } of recipients)
+      await noteServer(context.store, accountId, method, server);
   }
 
   private async readFacts(counted?: readonly Recipient[]): Promise<Facts> {

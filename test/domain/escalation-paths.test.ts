@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import type { Caller } from '../../src/chat/context/types.js';
+import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import { pagerDutyEvent } from '../../src/features/integrations/webhooks/formats/pagerduty-event.js';
 import type { PathStage } from '../../src/model/content/escalation-paths.js';
 import { noRules } from '../../src/model/content/integrations.js';
@@ -168,6 +169,22 @@ describe('a source', () => {
     expect(await problems()).toEqual([`tool ${expected}`]);
     await fire({ severity: 'critical', custom_details: { env: 'prod' } });
     expect(await chat.escalations.list()).toHaveLength(Number(expected === 'pages'));
+  });
+
+  it("pages if 0.5.0 has taken PagerDuty's events with its token", async () => {
+    const { chat, store, ann, id: conversationId } = await startPaging({ schema: 7 });
+    const named = { conversationId, name: 'hook' };
+    await chat.bots.create(ann, named);
+    const { token } = await chat.bots.createToken(ann, { ...named, scope: 'post', label: '' });
+    const problems = async () =>
+      (await chat.escalationPaths.list(ann, origins)).paths.flatMap(({ sources }) =>
+        sources.flatMap(({ name, problem = 'pages' }) => (name === 'hook' ? problem : [])),
+      );
+    expect(await problems()).toEqual(['postsOnly']);
+    const event = { event_action: 'trigger', dedup_key: 'disk', payload: { summary: 'disk' } };
+    await chat.webhooks.enqueue(await chat.sessions.authenticate(token), pagerDutyEvent(event));
+    await raiseSchema(store);
+    expect(await problems()).toEqual(['pages']);
   });
 
   it('is marked once a plain webhook has sent an alert, or a request was refused', async () => {

@@ -12,6 +12,7 @@ import { groupBots } from '../../integrations/bots/accounts/group-bots.js';
 import { judge } from '../../integrations/webhooks/rules.js';
 import { integrationTables } from '../../integrations/webhooks/tables.js';
 import { settingsOf } from '../../integrations/webhooks/token-settings.js';
+import { alertTables } from '../alerts/tables.js';
 import type { WindowRecord } from '../alerts/tables.js';
 import { coveredUntil } from '../alerts/window-cover.js';
 import type { StoredMonitor } from '../monitors/heartbeats.js';
@@ -68,11 +69,17 @@ async function tokensOf(
     ),
   );
   const name = unmarked(username);
+  // Versions before 0.6.0 have logged no requests. If no token pages by its settings, a page came from an event.
+  const isUnlogged = settings.every(({ paging }, i) => paging === 'events' && !rows[i] && !logs[i]?.[0]);
+  const [alerts] = isUnlogged ? await read(store, [alertTables.post.range(botId).first(20)]) : [[]];
+  const paged = alerts.filter(({ record }) => record.urgentSeq > 0 && record.groupId === '');
   return settings.flatMap(({ token, paging, rules }, i): PathSource | [] => {
     const [accepted, refused, sns] = (logs[i] ?? []).map((row) => row?.record);
-    if (paging === 'events' && !rows[i] && !accepted && !refused)
+    const hasEvents = paged.some(({ record }) => record.time >= token.createTime);
+    if (paging === 'events' && !rows[i] && !accepted && !refused && !hasEvents)
       return token.scope === 'post' ? { kind: 'webhook', name, integrationId: '', problem: 'postsOnly' } : [];
-    const pages = paging !== 'events' || ['PagerDuty', 'Opsgenie'].includes(accepted?.format ?? '');
+    const pages =
+      paging !== 'events' || hasEvents || ['PagerDuty', 'Opsgenie'].includes(accepted?.format ?? '');
     const time = now();
     const pageTime = earliestPage(rules, time, pages);
     const stateOf = (): State => {

@@ -61,6 +61,20 @@ it('does not promise one more failure when a majority is missing', () => {
   });
 });
 
+it('claims no lack of fault tolerance for nodes that only it cannot reach', () => {
+  const reaching = (ids: string): Member => ({
+    status: { ...healthy, roundTrips: ids.split('').map((nodeId) => ({ nodeId })) },
+  });
+  for (const own of [up, withoutEtcd])
+    expect(derive([own, reaching('acde'), up, dead, dead]).at(-1)).toMatchObject({
+      id: 'NO_FAULT_TOLERANCE',
+      message: 'Fault tolerance is unknown: a cannot reach d and e, although other nodes can.',
+    });
+  expect(derive([reaching('de'), reaching('ac'), up, dead, dead]).at(-1)?.message).toContain(
+    'without d and e,',
+  );
+});
+
 it('asks only for the dead nodes while the others wait for a majority', () => {
   const waiting = derive([up, withoutEtcd, dead, dead, withoutEtcd]).at(-1);
   expect(waiting).toMatchObject({ id: 'NO_FAULT_TOLERANCE', variant: 'c and d' });

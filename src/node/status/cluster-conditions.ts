@@ -126,10 +126,12 @@ function faultTolerance({ nodeId, members, underRepair }: ClusterView): Conditio
       {
         // In a rolling restart, some node is always missing, but none for long.
         ...{ id: 'NO_FAULT_TOLERANCE', severity: 'critical', nodeId: '', variant: names },
-        message: hasTooFew
-          ? `No fault tolerance: ${names} ${absent.length > 1 ? 'seem' : 'seems'} to be unavailable, and too few nodes are in service for a majority.`
-          : `No fault tolerance: without ${names}, the next node failure stops the cluster.`,
-        remedy: `Bring ${names} back now, and do not restart any other node until then.`,
+        ...(partialView(nodeId, members) ?? {
+          message: hasTooFew
+            ? `No fault tolerance: ${names} ${absent.length > 1 ? 'seem' : 'seems'} to be unavailable, and too few nodes are in service for a majority.`
+            : `No fault tolerance: without ${names}, the next node failure stops the cluster.`,
+          remedy: `Bring ${names} back now, and do not restart any other node until then.`,
+        }),
       },
     ];
   if (members.length !== 2 || voters.length !== 2) return [];
@@ -140,6 +142,23 @@ function faultTolerance({ nodeId, members, underRepair }: ClusterView): Conditio
       remedy: 'Add a third node (docs/admin/cluster.md).',
     },
   ];
+}
+
+/** Undefined unless this node misses nodes that a healthy one still reaches. Then it can't count those in service. */
+function partialView(
+  nodeId: string,
+  members: readonly MemberView[],
+): Pick<Condition, 'message' | 'remedy'> | undefined {
+  const reached = members
+    .filter((member) => member.id !== nodeId && isHealthy(member))
+    .flatMap(({ status }) => (status?.roundTrips ?? []).map((trip) => trip.nodeId));
+  const hidden = members.flatMap(({ id, isSilent }) => (isSilent && reached.includes(id) ? id : []));
+  if (hidden.length === 0) return undefined;
+  const names = listFormat.format(hidden);
+  return {
+    message: `Fault tolerance is unknown: ${nodeId} cannot reach ${names}, although other nodes can.`,
+    remedy: `Check the network from ${nodeId} to ${names}, and do not restart any node until it works.`,
+  };
 }
 
 function sites({ members }: ClusterView): Condition[] {

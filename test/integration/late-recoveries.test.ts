@@ -91,4 +91,6 @@ it("tells by Uptime Kuma's times which outage a recovery ends, even if all texts
   await ringingAfter(0, 1);
   await ringingAfter(0, 3);
   expect([await ringingAfter(1, 2), await ringingAfter(1, 4)]).toEqual([true, false]);
+  // Its clock was set back.
+  expect(await ringingAfter(0, 0)).toBe(true);
 });

@@ -22,6 +22,8 @@ export type AlertEvent = {
   /** When the latest of its alerts began and ended, by the source's clock. */
   readonly startTime?: Time;
   readonly endTime?: Time;
+  /** The source's clock may have been set back, so its times keep no trigger from paging. */
+  readonly hasDoubtfulClock?: boolean;
   /** What looks like a repeat can be another outage: the key is a guess, or the source doesn't retry a lost recovery. */
   readonly isUncertain?: boolean;
   /** An alert that becomes critical pages again. */

@@ -25,11 +25,11 @@ export function endsAnyOutage({ action, endTime = 0, hasUniqueIds = false }: Ale
 
 export function isLateTrigger(
   before: AlertRecord,
-  { hasUniqueIds, ids, startTime = 0 }: AlertEvent,
+  { hasUniqueIds, hasDoubtfulClock, ids, startTime = 0 }: AlertEvent,
   now: Time,
 ): boolean {
   if (!hasUniqueIds || !before.resolved) return false;
-  if (startTime > 0 && startTime < before.endTime) return true;
+  if (!hasDoubtfulClock && startTime > 0 && startTime < before.endTime) return true;
   return now - before.time < 60_000 && overlap(hashes(ids), before.known);
 }
 

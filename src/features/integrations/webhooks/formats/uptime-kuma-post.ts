@@ -41,6 +41,7 @@ export function uptimeKumaPost(strict: PayloadPart): IncomingPost {
       ...singleAlert(key, resolved),
       ids,
       hasUniqueIds: true,
+      hasDoubtfulClock: true,
       [resolved ? 'endTime' : 'startTime']: time,
     },
     alerts: [{ title: payload.text('msg'), labels, links: [] }],

@@ -38,7 +38,9 @@ async function run(person: Person, line: string, ...more: string[]): Promise<Rec
 async function storedSends({ dataFolder, id }: TestNode): Promise<string[]> {
   const { client, close } = await openLocalEtcd(dirname(dataFolder), id);
   const keyspace = new Keyspace(dataPrefix);
-  const { kvs } = await client.range(keyspace.rangeToEtcd(contactTables.ladder.range()));
+  const { kvs } = await client.range(keyspace.rangeToEtcd(contactTables.ladder.range()), {
+    deadline: timeout,
+  });
   await close();
   return kvs
     .flatMap(({ key, value }) => contactTables.ladder.decode(fromStored(keyspace.fromEtcd(key), value)).rungs)

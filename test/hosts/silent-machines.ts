@@ -120,17 +120,16 @@ export async function prepareFailures(
         100,
       );
     };
-    await Promise.all([
-      alert(`before-${tag}`),
-      ...open.map(async ({ tab, browser }) => {
-        // Firefox sometimes gives up after a few refusals, before it has tried every address.
-        const opens = async () => tab.open(url).then(() => true, unlessRefused);
-        await eventually(`${browser} reaches a victim`, opens, timeout, 100);
-        await logIn(tab, 'ann', 'ops');
-        await openChannel(tab, 'ops');
-        await send(tab, `${browser} before ${tag}`);
-      }),
-    ]);
+    await alert(`before-${tag}`);
+    // One after the other. Pages that load at once leave the nodes too little processor time to answer a sign-in.
+    for (const { tab, browser } of open) {
+      // Firefox sometimes gives up after a few refusals, before it has tried every address.
+      const opens = async () => tab.open(url).then(() => true, unlessRefused);
+      await eventually(`${browser} reaches a victim`, opens, timeout, 100);
+      await logIn(tab, 'ann', 'ops');
+      await openChannel(tab, 'ops');
+      await send(tab, `${browser} before ${tag}`);
+    }
     const [certificate] = await chainAt(site, victims[0]);
     await makeLeader(dns, victims[0]);
     await Promise.all(everybody.map(async (host) => warmUp(host, hosts)));

@@ -178,6 +178,10 @@ it('alerts, storms, monitors and system alerts survive mixed nodes, a hold, a ro
   await check('final');
   await expectStates('Alert storm', ['RESOLVED']);
   pushover.trouble = undefined;
-  await addPhone();
-  await expectStates('Pushover', ['green'], system);
+  const added = await addPhone();
+  expect(added.ok, added.text).toBe(true);
+  // Only the leader reports this condition. After a change of leader it can count as flapping, and then lingers for 5 minutes.
+  await expect
+    .poll(async () => statesIn(system, 'Pushover'), { timeout: 300_000 + timeout, interval: 500 })
+    .toEqual(['green']);
 }, 1_200_000);

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { pressAtRest } from '../testkit/browser/at-rest.js';
+import { fetchedParts } from '../testkit/browser/background-parts.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
 import { named, t } from '../testkit/browser/texts.js';
 import { connect, join } from '../testkit/client/api-client.js';
@@ -49,4 +50,20 @@ it('gets parts of the page that could not be fetched as soon as they can be, wit
   await expect.poll(() => ann.field('ben').inputValue()).toBe('🎉');
   await page.getByRole('searchbox', named('list.findAll')).fill('ben');
   await people.getByRole('link', { name: 'ben' }).waitFor();
+});
+
+it("fetches a page's screen ahead even if the banner that declares it arrives late", async () => {
+  const server = await startServer();
+  const ann = await browser.person();
+  let release = (): void => undefined;
+  const released = new Promise<void>((resolve) => (release = resolve));
+  await ann.context.route('**/assets/urgent-banner-*.js', async (route) => {
+    await released;
+    await route.continue();
+  });
+  await ann.signUp(server.webAddress, 'ann');
+  // Nothing but fetching ahead asks for this one.
+  await fetchedParts(ann.page, 'incident-dialogs');
+  release();
+  await fetchedParts(ann.page, 'paged-screen');
 });

@@ -69,25 +69,23 @@ export class LazyComponent<P extends object> {
   }
 }
 
-const prefetched: Pick<LazyComponent<object>, 'prefetch'>[] = [];
+let beginPrefetching: () => void;
+const prefetching = new Promise<void>((resolve) => (beginPrefetching = resolve));
 
 /** Declares a component that the first page does not need. Render it inside a `LazyBoundary`. */
 export function lazy<P extends object>(fetch: () => Promise<ComponentType<P>>): ComponentType<P> {
   const component = new LazyComponent(fetch);
-  prefetched.push(component);
+  void prefetching.then(async () => component.prefetch(systemClock));
   return component.Component;
 }
 
 /** Milliseconds that the first messages have for themselves. */
 const headStart = 1_000;
 
-/** Once the browser is idle, fetches what `lazy` has declared by then, so that it is there if the page's node fails. */
+/** Once the browser is idle, fetches all that `lazy` has declared or declares later, so that it is there if the page's node fails. */
 export function prefetch(): void {
-  const fetchAll = () => {
-    for (const component of prefetched) void component.prefetch(systemClock);
-  };
   setTimeout(() => {
-    if (typeof requestIdleCallback === 'function') requestIdleCallback(fetchAll, { timeout: 1_000 });
-    else fetchAll();
+    if (typeof requestIdleCallback === 'function') requestIdleCallback(beginPrefetching, { timeout: 1_000 });
+    else beginPrefetching();
   }, headStart);
 }

@@ -347,6 +347,35 @@ it("clears ntfy's earlier notifications too", async () => {
   await expect.poll(() => providers.canceled).toEqual(['ntfy', 'ntfy', 'ntfy']);
 });
 
+it('clears a notification whose result was never stored, but none that ntfy has refused', async () => {
+  const { chat, store, clock, providers, add, send, settle, token } = await world();
+  await add('ntfy');
+  const rungs = async () =>
+    (await readRows(store, contactTables.ladder.range())).flatMap(({ record }) => record.rungs);
+  providers.failures.set('ntfy', { status: 'temporary', cause: 'down' });
+  await send('@cat fire');
+  await settle();
+  expect(await rungs()).toMatchObject([{ state: 'failed' }]);
+  providers.failures.clear();
+  const commit = store.commit.bind(store);
+  let isLost = false;
+  vi.spyOn(store, 'commit').mockImplementation(async (request) => {
+    const isLadder = request.writes.some((one) => 'key' in one && contactTables.ladder.has(one.key));
+    if (!isLadder || providers.pages.length === 0 || isLost) return commit(request);
+    isLost = true;
+    throw new StoreError('UNAVAILABLE', 'no majority');
+  });
+  clock.now += 10_000;
+  await expect.poll(() => isLost).toBe(true);
+  expect(await rungs()).toMatchObject([{ state: 'sending', reference: '' }]);
+  const cancel = vi.spyOn(providers, 'cancel');
+  await chat.pagingCallbacks.acknowledged(token(), 'ntfy');
+  await expect.poll(rungs).toEqual([]);
+  expect(cancel.mock.calls.map((call) => call.slice(0, 2))).toEqual(
+    providers.pages.map(({ address, id }) => ['ntfy', `${address}/${id}`]),
+  );
+});
+
 it('hides a block, and waits for the end of quiet hours', async () => {
   const { chat, clock, ann, cat, add, send, settle, paged, timeline } = await world();
   await add('sms');

@@ -87,7 +87,9 @@ async function startWorkspace() {
     /** The IDs of the pages that ntfy has delivered, and of those that are still on the screen. */
     const notifications = async () => {
       const events = await ntfy.received(topic);
-      const all = events.flatMap(({ id, priority }) => (priority === 5 ? id : []));
+      const all = events.flatMap(({ id, sequence_id: given = id, priority }) =>
+        priority === 5 ? given : [],
+      );
       const cleared = events.flatMap((one) => (one.event === 'message_clear' ? one.sequence_id : []));
       return { all, shown: all.filter((id) => !cleared.includes(id)) };
     };
@@ -151,7 +153,7 @@ describeOnBed('an alert just before a handoff', () => {
     const target = { conversationId: String(waiting.conversation_id), seq: BigInt(Number(waiting.seq)) };
     const timeline = async () => (await cleo.run(['urgent', 'show', '#ops', String(target.seq)])).out;
     await expect.poll(timeline, { timeout }).toMatch(/^(?=.*ntfy: accepted)(?=.*pushover: accepted)/is);
-    // Holdfast can't cancel a send whose node died before it had stored the provider's response, which follows the timeline.
+    // The provider's response is stored after the timeline. Without it, the next leader would repeat the send.
     await expect.poll(async () => storedSends(cluster.node(0)), { timeout }).toEqual(['ntfy', 'pushover']);
 
     // As in a power failure, the other nodes get no reset of their connections.

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { Ntfy } from '../../src/adapters/phones/ntfy.js';
+import { ntfyReference } from '../../src/features/paging/contact-methods/paging-providers.js';
 import { checkPaging } from '../../src/operations/doctor/checks/paging.js';
 import { startNtfy } from '../testkit/external/ntfy.js';
 import { UrlReceiver } from '../testkit/external/url-receiver.js';
@@ -28,6 +29,17 @@ it('pages at the highest priority, takes the button, and clears the notification
     event: 'message_clear',
     sequence_id: page?.id,
   });
+});
+
+it('clears a notification by the ID that it was given, without the response to its send', async () => {
+  const { paging, sent } = await pagingNode({ ntfy: ntfy().settings });
+  const reference = ntfyReference('dan', '0123456789abcdef');
+  expect(await sent('ntfy', 'dan', { id: '0123456789abcdef' })).toBe(reference);
+  expect(await paging.cancel('ntfy', reference, never)).toBe(true);
+  expect(await ntfy().received('dan')).toMatchObject([
+    { event: 'message', sequence_id: '0123456789abcdef' },
+    { event: 'message_clear', sequence_id: '0123456789abcdef' },
+  ]);
 });
 
 it('fits the longest page with a button for each of three nodes, and sends a code quietly', async () => {

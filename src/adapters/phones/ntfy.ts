@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { ntfyReference } from '../../features/paging/contact-methods/paging-providers.js';
 import type {
   OutgoingPage,
   PagingFailure,
@@ -40,7 +41,7 @@ const dailyReserve = 1 / 2;
 
 type Reply = UrlResponse & { readonly fields: Fields };
 
-/** https://docs.ntfy.sh/publish/. A reference is the topic, a slash and the message's ID. */
+/** https://docs.ntfy.sh/publish/. */
 export class Ntfy implements Provider {
   private readonly budget: RequestBudget;
   /** How many notifications may still be cleared today, as last read. */
@@ -70,11 +71,13 @@ export class Ntfy implements Provider {
       ...{ topic, actions, click: page.link, priority: purpose === 'page' || purpose === 'test' ? 5 : 3 },
       title: shorten(page.title.replace(/\s+/g, ' '), maxTitle),
       message: shorten(page.text, maxText),
+      sequence_id: page.id,
     };
     const response = await this.request('/', { json, signal });
-    const { id, code } = response.fields;
+    // Servers before version 2.16 ignore our ID.
+    const { id: own, sequence_id: id = own, code } = response.fields;
     if (response.status === 200 && typeof id === 'string' && /^[\w-]{1,64}$/.test(id))
-      return { status: 'accepted', reference: `${topic}/${id}` };
+      return { status: 'accepted', reference: ntfyReference(topic, id) };
     if (topicErrors.includes(code)) return { status: 'bad-address', cause: 'the topic is not valid' };
     if (code === forbidden) return notPermitted(purpose, 'Holdfast is not allowed to publish to the topic');
     return failureOf(response);

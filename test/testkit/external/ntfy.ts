@@ -11,7 +11,7 @@ import { temporaryFolder } from '../temporary-folder.js';
 
 export type NtfyAction = { readonly label: string; readonly url: string; readonly method?: string };
 
-/** `event`: `message`, or `message_clear` with the `sequence_id` of a message. */
+/** `event`: `message`, or `message_clear` with a message's `sequence_id`, which is its `id` by default. */
 export type NtfyEvent = {
   readonly id: string;
   readonly event: string;

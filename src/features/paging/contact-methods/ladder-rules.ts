@@ -60,18 +60,29 @@ function plannedTime(ladder: LadderRecord, methods: readonly StoredMethod[], met
   return isEarly ? 0 : ladder.startTime + method.delaySeconds * 1_000;
 }
 
-/** Stored before the send, so that a report that overtakes the provider's response finds its rung. */
-export function sendingRung(ladder: LadderRecord, { id, kind }: StoredMethod, now: Time): Rung {
+/**
+ * Stored before the send, so that a report that overtakes the provider's response finds its rung. `planned`: the send's
+ * reference, if it is known, so that the next leader can cancel a send whose result was never stored.
+ */
+export function sendingRung(
+  ladder: LadderRecord,
+  { id, kind }: StoredMethod,
+  now: Time,
+  planned?: string,
+): Rung {
   const { send = 0, failures = 0, reference = '', earlier = [] } = rungOf(ladder, id) ?? {};
   return {
     ...{ methodId: id, kind, state: 'sending', send: send + 1, time: now, attempt: ladder.attempt },
-    ...{ failures, nextTime: now + sendTimeout, reference, earlier },
+    ...{ failures, nextTime: now + sendTimeout, reference },
+    earlier: planned === undefined ? earlier : [...earlier.slice(-maxEarlier), planned],
   };
 }
 
-/** For a send that the provider has accepted. */
-export function withReference(rung: Rung, reference: string): Rung {
-  const earlier = rung.kind === 'ntfy' && rung.reference !== '' ? [...rung.earlier, rung.reference] : [];
+/** For a send that has ended. `reference`: if the provider has accepted it. `planned`: as for `sendingRung`. */
+export function withReference(rung: Rung, reference: string | undefined, planned?: string): Rung {
+  const earlier = rung.earlier.filter((one) => one !== planned);
+  if (reference === undefined) return { ...rung, earlier };
+  if (rung.kind === 'ntfy' && rung.reference !== '') earlier.push(rung.reference);
   return { ...rung, reference, earlier: earlier.slice(-maxEarlier) };
 }
 

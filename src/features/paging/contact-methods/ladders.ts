@@ -148,8 +148,8 @@ export class Ladders {
   private async cancel(name: LadderName, rung: Rung): Promise<Rung | undefined> {
     const { providers, sender } = this.dependencies;
     const { kind, state, send, reference, earlier } = rung;
-    const mayRing = reference !== '' && kind !== 'sms' && (kind !== 'voice' || state === 'accepted');
-    const references = mayRing ? [reference, ...earlier.toReversed()] : [];
+    const mayRing = kind !== 'sms' && (kind !== 'voice' || state === 'accepted');
+    const references = mayRing ? [reference, ...earlier.toReversed()].filter((one) => one !== '') : [];
     // After a crash or a timeout, Pushover can have accepted a send whose receipt was never stored.
     const hasUnknown = kind === 'pushover' && (send > 1 || reference === '');
     const [areRepeatsOver, ...results] = await Promise.all([

@@ -27,6 +27,8 @@ export type OutgoingPage = {
   readonly isRepeat?: boolean;
   /** Names the page for `cancelRepeats`. Several pages can share it. */
   readonly tag?: string;
+  /** For ntfy: names this one send, so that `ntfyReference` is known before it. Up to 64 characters of `A-Za-z0-9_-`. */
+  readonly id?: string | undefined;
 };
 
 export type PagingFailure = {
@@ -46,6 +48,10 @@ export type PagingFailure = {
 
 /** `reference`: names the page for `cancel` and `state`, on any node. Up to 200 characters, and may contain the address. */
 export type SendResult = { readonly status: 'accepted'; readonly reference: string } | PagingFailure;
+
+export function ntfyReference(topic: string, id: string): string {
+  return `${topic}/${id}`;
+}
 
 /**
  * What has become of an accepted page. Only `pending` can still change.

@@ -10,6 +10,7 @@ import { keyOf } from './ladder-rows.js';
 import type { LadderName, LadderRows } from './ladder-rows.js';
 import { rungAfter, rungOf, sendingRung, withReference, withRung } from './ladder-rules.js';
 import type { OpenPage } from './page-source.js';
+import { ntfyReference } from './paging-providers.js';
 import type { PagingProviders } from './paging-providers.js';
 import { replyCodeFor } from './reply-codes.js';
 import { callGap, sendAllowances } from './send-limits.js';
@@ -25,6 +26,7 @@ export type RungSenderDependencies = {
   readonly rows: LadderRows;
 };
 
+type Claim = { readonly rung: Rung; readonly seen: Rung | undefined; readonly sendId: string | undefined };
 type Outcome = { readonly result: DeliveryResult; readonly reference?: string; readonly retryAfter?: number };
 
 /** Sends one page by one method. The send comes before its record, so a crash repeats it rather than losing it (G14). */
@@ -38,17 +40,20 @@ export class RungSender {
   /** `seen`: the rung for which the method was found due. Returns whether the provider has accepted the page. */
   async send(name: LadderName, page: OpenPage, to: Recipient, seen: Rung | undefined): Promise<boolean> {
     const { context, providers, sender, rows } = this.dependencies;
-    const { id, kind } = to.method;
+    const { id, kind, address } = to.method;
+    // Always a new one, because ntfy takes a known ID as an update, which might not ring.
+    const sendId = kind === 'ntfy' ? Buffer.from(context.random(8)).toString('hex') : undefined;
+    const planned = sendId && ntfyReference(address, sendId);
     const claim: { rung?: Rung | undefined } = {};
     const claimed = await rows.update(name, (ladder) => {
       // Two nodes can both lead for a moment.
       const isFirst = ladder !== undefined && rungOf(ladder, id)?.send === seen?.send;
-      claim.rung = isFirst ? sendingRung(ladder, to.method, context.now()) : undefined;
+      claim.rung = isFirst ? sendingRung(ladder, to.method, context.now(), planned) : undefined;
       return ladder && claim.rung && withRung(ladder, claim.rung);
     });
     const { rung } = claim;
     if (!rung || !claimed) return false;
-    const { result, reference, retryAfter } = await this.outcomeOf(name, page, to, rung, seen);
+    const { result, reference, retryAfter } = await this.outcomeOf(name, page, to, { rung, seen, sendId });
     // The next leader repeats the send.
     if (sender.signal.aborted && result !== 'accepted') return false;
     // A repeated call that has to wait says nothing new about whether the person was reached.
@@ -61,10 +66,7 @@ export class RungSender {
       const next =
         current.state === 'sending' ? rungAfter(before, current, result, context.now(), retryAfter) : current;
       const state = isPostponed && seen && seen.state !== 'sending' ? seen.state : next.state;
-      const after = withRung(before, {
-        ...(reference === undefined ? next : withReference(next, reference)),
-        state,
-      });
+      const after = withRung(before, { ...withReference(next, reference, planned), state });
       return { ...after, isCounted: before.isCounted || result === 'accepted' };
     });
     // Another node has closed the ladder meanwhile, without knowing of this send.
@@ -76,8 +78,7 @@ export class RungSender {
     name: LadderName,
     page: OpenPage,
     to: Recipient,
-    rung: Rung,
-    seen: Rung | undefined,
+    { rung, seen, sendId }: Claim,
   ): Promise<Outcome> {
     const { context, providers, sender, limits, tokens } = this.dependencies;
     const { accountId, method } = to;
@@ -110,6 +111,7 @@ export class RungSender {
       ...words,
       token,
       tag: keyOf(name),
+      id: sendId,
       isRepeat: rung.reference !== '',
     });
     if (sent.status === 'accepted') return { result: taken, reference: sent.reference };

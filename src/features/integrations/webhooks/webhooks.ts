@@ -189,13 +189,12 @@ export class Webhooks {
     const beforeMessage = async (): Promise<void> =>
       isAlert ? undefined : botGuard.requireNoLoop(caller, groupId, '');
     // The sender may have reported another outage since. An error, so that the request's ID isn't marked as done.
-    const isOutdated = async (): Promise<boolean> =>
-      event && endsAnyOutage(event) && request.isAbandoned?.()
-        ? Promise.reject(new ChatError('REQUEST_CANCELLED'))
-        : false;
+    const beforeChange = (): void => {
+      if (event && endsAnyOutage(event) && request.isAbandoned?.()) throw new ChatError('REQUEST_CANCELLED');
+    };
     const report = async (): Promise<number> =>
       (event ?? messageKey)
-        ? alerts.report(sender, { event, text, thread, messageKey, plan }, { beforeMessage, isOutdated })
+        ? alerts.report(sender, { event, text, thread, messageKey, plan }, { beforeChange, beforeMessage })
         : this.send(webhook, { ...post, text, thread, monitoring: isAlert });
     const work = async (): Promise<number> =>
       requestId !== '' && messageKey?.once === undefined ? alerts.once(sender, requestId, report) : report();

@@ -39,6 +39,8 @@ type ReportOptions = {
   readonly place?: AlertRow;
   /** Whether a newer event has superseded the report, which then does nothing. Called after the record was read. */
   readonly isOutdated?: () => Promise<boolean>;
+  /** Called after the record was read. It can refuse the whole report by throwing. */
+  readonly beforeChange?: () => void;
   /** Called before another message begins. It can refuse that by throwing. */
   readonly beforeMessage?: () => Promise<void>;
 };
@@ -66,6 +68,7 @@ export class Alerts {
       options.place ? this.at(options.place) : findAlert(this.parts.context.store, sender, report);
     return this.queue.run(sender.caller.accountId, async () =>
       this.change(sender, find, async (row) => {
+        options.beforeChange?.();
         if (await options.isOutdated?.()) return undefined;
         if (row && event?.action === 'acknowledge') {
           await this.held.remove(sender, row);

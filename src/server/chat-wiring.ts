@@ -174,10 +174,7 @@ export class ChatWiring {
         { ...settings, detour, savedTokens: new TokenFile(this.parts.folder, logger) },
         now,
       );
-      mail.keepTokenAlive((err) => {
-        logger.warn({ err }, "could not renew the mail server's token; will retry");
-        this.deliveries.noteMailFailure();
-      });
+      mail.keepTokenAlive(this.deliveries.watchToken(logger));
       return this.deliveries.watchMail(mail);
     };
     const { now, confirmedNow } = this.parts.backend.cluster.clock;

@@ -4,6 +4,7 @@ import { SmtpMail } from '../../src/adapters/smtp/smtp-mail.js';
 import { TokenFile } from '../../src/adapters/smtp/token-file.js';
 import type { SavedTokens } from '../../src/adapters/smtp/token-file.js';
 import { testEmail } from '../../src/features/messaging/notifications/email/email-templates.js';
+import { DeliveryHealth } from '../../src/operations/health/delivery-health.js';
 import { MailServer } from '../testkit/external/mail-server.js';
 import { startTokenEndpoint } from '../testkit/external/token-endpoint.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
@@ -77,14 +78,34 @@ it("keeps the newest refresh token in memory if it can't be saved", async () => 
   expect(requests.map((one) => one.refresh_token)).toEqual(['saved', 'refresh1']);
 });
 
-it('uses the refresh token without any email, and tells when it no longer works', async () => {
+it('uses the refresh token without any email, and reports MAIL_FAILING while it fails', async () => {
   const { world, mail } = await start('entered');
+  const health = new DeliveryHealth('beta', () => world.elapsed);
+  const warnings: string[] = [];
+  const watcher = health.watchToken({
+    warn: ({ err }: { err?: unknown }) => void warnings.push(String(err)),
+  });
+  let ended = (): void => undefined;
+  // The job sets its next timer just after it has told the watcher.
+  const told = () => setImmediate(ended);
+  const conditionsAfter = async (milliseconds: number) => {
+    const end = new Promise<void>((resolve) => (ended = resolve));
+    world.elapsed += milliseconds;
+    vi.advanceTimersByTime(milliseconds);
+    await end;
+    return health.conditions.map(({ id }) => id);
+  };
   world.fault = [400, '{"error":"invalid_grant"}'];
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
   onTestFinished(() => void vi.useRealTimers());
-  const failure = new Promise((resolve) => mail.keepTokenAlive(resolve));
-  vi.advanceTimersByTime(600_000);
-  expect(String(await failure)).toContain('get a new one');
+  mail.keepTokenAlive({
+    onRenewed: () => [watcher.onRenewed(), told()],
+    onError: (error) => [watcher.onError(error), told()],
+  });
+  expect([await conditionsAfter(600_000), await conditionsAfter(3_600_000)]).toEqual([[], ['MAIL_FAILING']]);
+  expect(warnings[0]).toContain('get a new one');
+  world.fault = undefined;
+  expect(await conditionsAfter(3_600_000)).toEqual([]);
   mail.close();
 });
 

@@ -4,6 +4,7 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join as joinPath } from 'node:path';
 import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
+import { TokenFile } from '../../src/adapters/smtp/token-file.js';
 import { PagingProviderClient } from '../../src/client/integrations/paging-provider-client.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
 import { connect, join, login, password, refusalOf } from '../testkit/client/api-client.js';
@@ -70,6 +71,7 @@ itLong(
 
     expect((await node.init()).stderr).toContain('Stop that program');
     await node.stop();
+    await new TokenFile(data, { warn: () => expect.fail() }).save('entered', 'successor');
     const steps = joinPath(home, 'steps');
     await writeFile(steps, '');
     const killed = new CommandLine(home, '', {
@@ -109,6 +111,8 @@ itLong(
     await asAnn('send', 'ben', 'from the cluster');
     await eventually('the phone is notified', () => phone.texts.includes('from the cluster'), 60_000);
     expect((await providersOn(second.address).list())[0]).toMatchObject({ settings: ntfy, hasSecret: true });
+    for (const folder of [node.folder, joinPath(data, 'before-cluster', 'data')])
+      expect(await TokenFile.readOnly(folder).read('entered'), folder).toBe('successor');
 
     const stranger = connect(second.address).accounts.createAccount({ username: 'eve', password });
     expect(await refusalOf(stranger)).toContain('REGISTRATION');

@@ -28,6 +28,8 @@ const notPermitted = /^5\d\d[ -]5\.7\./;
 /** Average milliseconds before each further attempt after that response. */
 const busyPauses = [500, 1_000, 2_000];
 
+export type TokenWatcher = { readonly onRenewed: () => void; readonly onError: (error: unknown) => void };
+
 /** Sends letters through a mail server. Each has a connection of its own, because there are few. */
 export class SmtpMail implements MailService {
   private readonly running = new Set<Pick<Sending, 'stop'>>();
@@ -46,7 +48,7 @@ export class SmtpMail implements MailService {
   }
 
   /** Uses the refresh token once a day until `close`, because it can expire on a node that sends nothing for months. */
-  keepTokenAlive(onError: (error: unknown) => void): void {
+  keepTokenAlive({ onRenewed, onError }: TokenWatcher): void {
     const { tokens } = this;
     if (!tokens || this.settings.oauth2?.refreshToken === undefined) return;
     const job = new Job({
@@ -56,6 +58,7 @@ export class SmtpMail implements MailService {
       interval: (failures) => (failures === 0 ? 24 * hour : hour),
       run: async () => {
         await tokens.get();
+        onRenewed();
       },
       onError,
     });

@@ -5,6 +5,8 @@ import type { Logger } from 'pino';
 import { z } from 'zod';
 import { replaceFile } from '../../platform/folder/replace-file.js';
 
+export const tokenFileName = 'mail-token.json';
+
 /** `origin`: a hash of the token that was entered. */
 const schema = z.object({ version: z.literal(1), origin: z.string(), token: z.string().min(1) });
 
@@ -22,6 +24,11 @@ export class TokenFile implements SavedTokens {
     private readonly logger: Pick<Logger, 'warn'>,
   ) {}
 
+  /** For a process that may run as another user than the server, which then couldn't read what it has saved. */
+  static readOnly(folder: string): SavedTokens {
+    return { read: async (entered) => readSavedToken(folder, entered) };
+  }
+
   async read(entered: string): Promise<string | undefined> {
     return readSavedToken(this.folder, entered);
   }
@@ -35,7 +42,7 @@ export class TokenFile implements SavedTokens {
 }
 
 /** Undefined if the file is missing or damaged, or another token has been entered since. */
-export async function readSavedToken(folder: string, entered: string): Promise<string | undefined> {
+async function readSavedToken(folder: string, entered: string): Promise<string | undefined> {
   try {
     const { origin, token } = schema.parse(JSON.parse(await readFile(pathIn(folder), 'utf8')));
     return origin === hashOf(entered) ? token : undefined;
@@ -45,7 +52,7 @@ export async function readSavedToken(folder: string, entered: string): Promise<s
 }
 
 function pathIn(folder: string): string {
-  return join(folder, 'mail-token.json');
+  return join(folder, tokenFileName);
 }
 
 function hashOf(token: string): string {

@@ -7,6 +7,7 @@ import { createReadStream, existsSync } from 'node:fs';
 import { readFile, rename, rm, stat, statfs } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Logger } from 'pino';
+import { tokenFileName } from '../../adapters/smtp/token-file.js';
 import { partitions } from '../../chat/tables/partitions.js';
 import { tables } from '../../chat/tables/tables.js';
 import { requireInvitations } from '../../chat/service/service-settings.js';
@@ -48,7 +49,7 @@ import { applyBackup } from './apply-backup.js';
 import { wait } from './export-import.js';
 
 const archiveName = 'before-cluster';
-const dataNames = ['data.mdb', filesFolder, 'clock.json', 'last-backup.json'];
+const dataNames = ['data.mdb', filesFolder, 'clock.json', 'last-backup.json', tokenFileName];
 /** What a server makes again by itself. */
 const derivedNames = [
   'data.mdb-lock',
@@ -57,7 +58,6 @@ const derivedNames = [
   'import',
   'public-certificates',
   'operator-contacts.json',
-  'mail-token.json',
   'outage.json',
   'conditions.json',
 ];
@@ -104,6 +104,7 @@ export async function finishConversion(
     const checked = await checkBackup(open());
     const finish = async (): Promise<void> => {
       await copyOwnRecords(data, store);
+      await copyMailToken(data, join(serverData, config.cluster?.nodeId ?? ''));
       // A server that only its own machine could reach may now be public.
       await requireInvitations(store);
     };
@@ -244,6 +245,12 @@ async function archiveData(serverData: string): Promise<void> {
   await removeLocalSnapshots(join(serverData, snapshotsFolder)).catch(() => undefined);
   await syncFolder(data);
   await syncFolder(serverData);
+}
+
+/** The refresh token that was entered may have expired, so the node needs its successor. */
+async function copyMailToken(from: string, to: string): Promise<void> {
+  const path = join(from, tokenFileName);
+  if (existsSync(path)) await replaceFile(join(to, tokenFileName), await readFile(path));
 }
 
 /** No backup has these. Without them, remembered devices, signed links, email, paging, HTTPS and logins through providers would end. */

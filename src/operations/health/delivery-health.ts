@@ -1,4 +1,6 @@
+import type { Logger } from 'pino';
 import type { PushPoster } from '../../adapters/push/push-post.js';
+import type { TokenWatcher } from '../../adapters/smtp/smtp-mail.js';
 import { lruCache } from '../../chat/concurrency/lru-cache.js';
 import type { MailService } from '../../features/messaging/notifications/email/mail-service.js';
 import { nodeName } from '../../node/conditions/conditions.js';
@@ -45,9 +47,15 @@ export class DeliveryHealth {
     return conditions;
   }
 
-  /** For a failure that would also stop the next email. */
-  noteMailFailure(): void {
-    this.mail.note('', true);
+  /** A failure to renew the token would also stop the next email. A success says nothing about the mail server. */
+  watchToken(logger: Pick<Logger, 'warn'>): TokenWatcher {
+    return {
+      onRenewed: () => this.mail.note('token', false),
+      onError: (err) => {
+        logger.warn({ err }, "could not renew the mail server's token; will retry");
+        this.mail.note('token', true);
+      },
+    };
   }
 
   watchMail(service: MailService): MailService {
@@ -55,7 +63,8 @@ export class DeliveryHealth {
       digestsPerMinute: service.digestsPerMinute,
       send: async (email, onReady) => {
         const outcome = await service.send(email, onReady);
-        if (outcome.result !== 'later') this.mail.note('', outcome.result === 'down');
+        if (outcome.result === 'down') this.mail.note('email', true);
+        else if (outcome.result !== 'later') this.mail.clear();
         return outcome;
       },
       close: () => service.close(),

@@ -1,5 +1,5 @@
 import { AccessTokens } from '../../../adapters/smtp/access-tokens.js';
-import { readSavedToken } from '../../../adapters/smtp/token-file.js';
+import { TokenFile } from '../../../adapters/smtp/token-file.js';
 import { formatAddress } from '../../../cluster/etcd-supervisor/peers.js';
 import type { CheckContext } from '../check-context.js';
 import { failure, ok, skipped } from '../finding.js';
@@ -12,8 +12,7 @@ export async function checkMail({ config: { mail }, folder, network }: CheckCont
   const { Sending } = await import('../../../adapters/smtp/sending.js');
   // Mail servers delay their greeting and failed logins on purpose.
   const outcome = await attempt(2 * network.timeout, async (signal) => {
-    // It saves nothing, because the server couldn't read a file that another user has written.
-    const saved = { read: async (entered: string) => readSavedToken(folder, entered) };
+    const saved = TokenFile.readOnly(folder);
     const tokens =
       mail.oauth2 && new AccessTokens(mail.oauth2, () => performance.now(), signal, undefined, saved);
     const sending = new Sending(mail, tokens, async () => Promise.resolve());

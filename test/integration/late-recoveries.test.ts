@@ -1,5 +1,7 @@
 import { request } from 'node:http';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { blankAlert, hashOf } from '../../src/features/paging/alerts/alert-record.js';
+import { afterDoubtfulRecovery, decide } from '../../src/features/paging/alerts/decide.js';
 import { WebhookRelay } from '../../src/rpc/http/webhook-relay.js';
 import { startBotWorld, titled } from '../testkit/domain/bots.js';
 import { openPorts } from '../testkit/server/chat-ports.js';
@@ -30,7 +32,17 @@ async function start(sender: keyof typeof senders) {
     expect((await fetch(webAddress + url, init)).ok).toBe(true);
   };
   const ringing = async () => (await chat.escalations.list()).length;
-  return { chat, webAddress, requestOf, post, ringing };
+  return { chat, ann, webAddress, requestOf, post, ringing };
+}
+
+type Request = ReturnType<Awaited<ReturnType<typeof start>>['requestOf']>;
+
+async function relayTo(url: string, { body, ...rest }: Request, wasAbandoned: boolean): Promise<void> {
+  const relay = new WebhookRelay(
+    () => [],
+    () => undefined,
+  );
+  await relay.send({ url }, rest, Buffer.from(body), wasAbandoned);
 }
 
 it.each(['PagerDuty', 'webhook', 'Slack'] as const)(
@@ -65,18 +77,38 @@ it.each(['PagerDuty', 'webhook', 'Slack'] as const)(
 
 it('takes an abandoned trigger from another node, but no abandoned recovery', async () => {
   const { webAddress, requestOf, ringing } = await start('PagerDuty');
-  const relay = new WebhookRelay(
-    () => [],
-    () => undefined,
-  );
   const ringingAfter = async (action: string, wasAbandoned: boolean) => {
-    const { body, ...rest } = requestOf(action);
-    await relay.send({ url: webAddress }, rest, Buffer.from(body), wasAbandoned);
+    await relayTo(webAddress, requestOf(action), wasAbandoned);
     return ringing();
   };
   expect(await ringingAfter('trigger', true)).toBe(1);
   expect(await ringingAfter('resolve', true)).toBe(1);
   expect(await ringingAfter('resolve', false)).toBe(0);
+});
+
+it('pages for the next outage although the only recovery of an acknowledged one was abandoned', async () => {
+  const { chat, ann, webAddress, requestOf, post, ringing } = await start('PagerDuty');
+  await post('trigger');
+  for (const page of await chat.escalations.list()) await chat.urgent.acknowledge(ann, page);
+  await post('trigger');
+  expect(await ringing()).toBe(0);
+  await relayTo(webAddress, requestOf('resolve'), true);
+  await post('trigger');
+  expect(await ringing()).toBe(1);
+});
+
+it('takes the retry of an abandoned recovery, even if it has the text of its trigger', () => {
+  const firing = { ...blankAlert, id: 'a', seq: 1, hash: hashOf('Disk'), urgentSeq: 1, urgentCount: 1 };
+  const report = {
+    event: { action: 'resolve', key: 'disk' },
+    text: 'Disk',
+    plan: { page: 'unchanged' },
+  } as const;
+  const facts = { now: firing.time, newId: 'b', shown: 'Disk', page: undefined, resolves: true };
+  expect(decide(afterDoubtfulRecovery(firing), report, facts)).toMatchObject({
+    id: 'a',
+    urgentAction: 'resolve',
+  });
 });
 
 it("tells by Uptime Kuma's times which outage a recovery ends, even if all texts are the same", async () => {

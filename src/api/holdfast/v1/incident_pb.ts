@@ -115,14 +115,15 @@ export type Incident = Message<"holdfast.v1.Incident"> & {
   archived: boolean;
 
   /**
-   * When the first page was sent, and when a page was first acknowledged. Set within about 10 seconds, and kept if the page is
-   * deleted or expires.
+   * When the first page was sent. Set within about 10 seconds, and kept if the page is deleted or expires.
    *
    * @generated from field: google.protobuf.Timestamp first_page_time = 16;
    */
   firstPageTime?: Timestamp | undefined;
 
   /**
+   * When a page was first acknowledged. Set and kept in the same way.
+   *
    * @generated from field: google.protobuf.Timestamp first_answer_time = 17;
    */
   firstAnswerTime?: Timestamp | undefined;

@@ -14,7 +14,6 @@ import type { Plan, Report } from '../../paging/alerts/alert-event.js';
 import type { AlertSender } from '../../paging/alerts/alert-sender.js';
 import { requestLifetime } from '../../paging/alerts/alerts.js';
 import type { Alerts } from '../../paging/alerts/alerts.js';
-import { endsAnyOutage } from '../../paging/alerts/outage-order.js';
 import type { BotGuard } from '../bots/accounts/bot-guard.js';
 import { withNote } from '../bots/payloads/fit-text.js';
 import { withoutPage } from './formats/alert-text.js';
@@ -188,13 +187,10 @@ export class Webhooks {
     const sender = await this.senderOf(webhook, event?.action === 'resolve');
     const beforeMessage = async (): Promise<void> =>
       isAlert ? undefined : botGuard.requireNoLoop(caller, groupId, '');
-    // The sender may have reported another outage since. An error, so that the request's ID isn't marked as done.
-    const beforeChange = (): void => {
-      if (event && endsAnyOutage(event) && request.isAbandoned?.()) throw new ChatError('REQUEST_CANCELLED');
-    };
+    const { isAbandoned } = request;
     const report = async (): Promise<number> =>
       (event ?? messageKey)
-        ? alerts.report(sender, { event, text, thread, messageKey, plan }, { beforeChange, beforeMessage })
+        ? alerts.report(sender, { event, text, thread, messageKey, plan }, { beforeMessage, isAbandoned })
         : this.send(webhook, { ...post, text, thread, monitoring: isAlert });
     const work = async (): Promise<number> =>
       requestId !== '' && messageKey?.once === undefined ? alerts.once(sender, requestId, report) : report();

@@ -21,11 +21,12 @@ import type { AlertRecord } from './alert-record.js';
 import type { AlertSender } from './alert-sender.js';
 import { AlertSteps } from './alert-steps.js';
 import type { StepDependencies } from './alert-steps.js';
-import { afterTime, decide, release } from './decide.js';
+import { afterDoubtfulRecovery, afterTime, decide, release } from './decide.js';
 import type { Facts } from './decide.js';
 import { findAlert } from './find-alert.js';
 import type { FoundAlert } from './find-alert.js';
 import { HeldAlerts } from './held-alerts.js';
+import { endsAnyOutage } from './outage-order.js';
 import { SenderQueue } from './sender-queue.js';
 import { alertTables } from './tables.js';
 import type { AlertRow } from './tables.js';
@@ -39,8 +40,8 @@ type ReportOptions = {
   readonly place?: AlertRow;
   /** Whether a newer event has superseded the report, which then does nothing. Called after the record was read. */
   readonly isOutdated?: () => Promise<boolean>;
-  /** Called after the record was read. It can refuse the whole report by throwing. */
-  readonly beforeChange?: () => void;
+  /** Whether the sender has stopped waiting. Called after the record was read. */
+  readonly isAbandoned?: (() => boolean) | undefined;
   /** Called before another message begins. It can refuse that by throwing. */
   readonly beforeMessage?: () => Promise<void>;
 };
@@ -61,14 +62,17 @@ export class Alerts {
     this.steps = new AlertSteps(parts, this.pages, this.held);
   }
 
-  /** Returns the number of the alert's message; 0: it has none. */
+  /** Returns the number of the alert's message; 0: it has none. Throws REQUEST_CANCELLED for a recovery that may be outdated. */
   async report(sender: AlertSender, report: Report, options: ReportOptions = {}): Promise<number> {
     const { event, text, thread = 0, plan } = report;
     const find = async (): Promise<FoundAlert> =>
       options.place ? this.at(options.place) : findAlert(this.parts.context.store, sender, report);
-    return this.queue.run(sender.caller.accountId, async () =>
+    const recovery = { isDoubtful: false };
+    const seq = await this.queue.run(sender.caller.accountId, async () =>
       this.change(sender, find, async (row) => {
-        options.beforeChange?.();
+        // The sender may have reported another outage since it gave up.
+        recovery.isDoubtful = event !== undefined && endsAnyOutage(event) && options.isAbandoned?.() === true;
+        if (recovery.isDoubtful) return afterDoubtfulRecovery(row?.record);
         if (await options.isOutdated?.()) return undefined;
         if (row && event?.action === 'acknowledge') {
           await this.held.remove(sender, row);
@@ -83,6 +87,9 @@ export class Alerts {
         return { ...after, thread };
       }),
     );
+    // An error, so that the request's ID isn't marked as done.
+    if (recovery.isDoubtful) throw new ChatError('REQUEST_CANCELLED');
+    return seq;
   }
 
   /** Finishes the alert's step, and does what a rule has planned for now. */

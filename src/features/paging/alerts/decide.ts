@@ -67,6 +67,11 @@ export function decide(
   );
 }
 
+/** For a recovery that may belong to an earlier outage. The page goes on, and the next trigger counts as a new outage. */
+export function afterDoubtfulRecovery(before: AlertRecord | undefined): AlertRecord | undefined {
+  return before?.urgentCount ? { ...before, ...unannounced, isUnpaged: true } : undefined;
+}
+
 /** Pages for an alert that a maintenance window or a rule has held back. */
 export function release(before: AlertRecord, cause: 'maintenance' | 'wait', facts: Facts): AlertRecord {
   const words =
@@ -109,7 +114,7 @@ function asStep(before: AlertRecord, after: AlertRecord, { now }: Facts): AlertR
 /** Whether a repeat with the same text needs a step all the same. */
 function isDue(before: AlertRecord, { event, messageKey, plan }: Report, { now, page }: Facts): boolean {
   if (messageKey?.once === undefined && now - before.time >= hour) return true;
-  if (event?.action === 'resolve') return before.urgentCount > 0;
+  if (event?.action === 'resolve') return before.urgentCount > 0 || (!messageKey && !before.resolved);
   if (before.resolved) return false;
   if (typeof plan.page !== 'number') return false;
   // `urgentCount` is 0 after a page was refused, which each repeat would report again.

@@ -54,7 +54,7 @@ export type Rung = {
   readonly nextTime: Time;
   /** The provider's name for the latest accepted send; '': none. It can contain the address. */
   readonly reference: string;
-  /** The references of ntfy's other recent sends, also of those without a result. Each is a notification of its own. */
+  /** The references of ntfy's other recent sends, also if their node has died. Each is a notification of its own. */
   readonly earlier: readonly string[];
 };
 

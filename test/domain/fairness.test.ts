@@ -78,7 +78,7 @@ describe('unread messages', () => {
       reads += 1;
       return read();
     });
-    const other = await startChat({ store: counting });
+    const other = await startChat({ store: counting, isMyTurn: () => false });
     reads = 0;
     const { items } = await other.chat.messages.listUnread(ann, { pageSize: 10, pageToken: '' });
     expect(items.map(({ text }) => text)).toEqual(['at last']);

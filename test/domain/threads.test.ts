@@ -308,7 +308,7 @@ describe('many', () => {
           return snapshot;
         },
       });
-    const { ann, ben, cleo, root } = await world({}, counting);
+    const { ann, ben, cleo, root } = await world({ isMyTurn: () => false }, counting);
     await ben.answer(root, 'never read');
     const roots = (await times(400, async (i) => (i % 2 === 0 ? ann : cleo).send('a'))).map(({ seq }) => seq);
     await Promise.all(roots.map(async (one) => ben.answer(one, 'b')));

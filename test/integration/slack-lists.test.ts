@@ -20,7 +20,8 @@ async function start() {
       return snapshot;
     },
   });
-  const world = await startBotWorld({ store });
+  // Jobs read rows too, whenever their timers fire.
+  const world = await startBotWorld({ store, isMyTurn: () => false });
   const { chat, clock, ann, id, addBot } = world;
   const { named } = await addBot('app');
   const { token } = await chat.bots.createToken(ann, { ...named, scope: 'manage', reach: 'all', label: '' });

@@ -40,6 +40,7 @@ import { LmdbMoment } from '../../storage/lmdb/lmdb-moment.js';
 import { acmeTables } from '../../node/acme/acme-tables.js';
 import { fileReserve, filesFolder } from '../../node/blobs/files-folder.js';
 import { withBlobs } from '../../node/blobs/with-blobs.js';
+import { ownFolder } from '../../node/survivor/node-folders.js';
 import { snapshotsFolder } from '../../config/backup-config.js';
 import type { Config } from '../../config/config.js';
 import { openMoment } from '../operator/open-store.js';
@@ -104,7 +105,7 @@ export async function finishConversion(
     const checked = await checkBackup(open());
     const finish = async (): Promise<void> => {
       await copyOwnRecords(data, store);
-      await copyMailToken(data, join(serverData, config.cluster?.nodeId ?? ''));
+      await copyMailToken(data, ownFolder(config));
       // A server that only its own machine could reach may now be public.
       await requireInvitations(store);
     };

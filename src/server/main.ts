@@ -1,5 +1,4 @@
 import { closeSync, existsSync, openSync } from 'node:fs';
-import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { format } from 'node:util';
 import type { Logger } from 'pino';
@@ -15,6 +14,7 @@ import { serverWords } from '../platform/text/server-words.js';
 import { backupCommand } from '../operations/backup/backup-command.js';
 import { readConfig } from '../config/config.js';
 import type { ClusterConfig, Config } from '../config/config.js';
+import { ownFolder } from '../config/own-folder.js';
 import { DirectAlerts } from '../operations/direct-alerts/direct-alerts.js';
 import { Unavailable, attempt } from '../operations/doctor/probes/attempt.js';
 import { pageLink } from '../rpc/http/page-link.js';
@@ -77,7 +77,7 @@ export async function serve(options: ServeOptions): Promise<void> {
     await alerts.load();
     await serveWith(config, options, logger, recentLog, alerts);
   } catch (error) {
-    const written = await attempt(diskTimeout, async () => writeLastExit(folderOf(config), error));
+    const written = await attempt(diskTimeout, async () => writeLastExit(ownFolder(config), error));
     isDiskHanging = written instanceof Unavailable;
     // No server would ever expire them.
     if (error instanceof EngineError && error.code === 'REMOVED')
@@ -88,7 +88,7 @@ export async function serve(options: ServeOptions): Promise<void> {
         ),
       );
     if (error instanceof EngineError && error.code === 'REMOVED' && config.cluster?.managed)
-      await new PkiFolder(join(config.serverData, config.cluster.nodeId))
+      await new PkiFolder(ownFolder(config))
         .removeAuthorities()
         .catch((err: unknown) =>
           logger.error(
@@ -141,7 +141,7 @@ async function serveWith(
   const output = { json, ownerLink, words: serverWords(configPath, nodeId) };
   let signal: StopSignal | undefined;
   try {
-    await clearLastExit(folderOf(config));
+    await clearLastExit(ownFolder(config));
     for (; ; server = await open()) {
       try {
         signal = await run(server, config, logger, output, stop);
@@ -174,10 +174,6 @@ function isFolderBroken(error: unknown): boolean {
 async function hasEndedStore(server: HoldfastServer, error: unknown): Promise<boolean> {
   if (error instanceof EngineError) return error.code === 'START_FAILED' || error.code === 'NO_PROGRAM';
   return (await Promise.race([server.failure, Promise.resolve()])) === error;
-}
-
-function folderOf({ serverData, cluster }: Config): string {
-  return join(serverData, cluster?.nodeId ?? '');
 }
 
 function requireSetUp({ cluster, raftTls, serverData }: Config): void {
@@ -314,15 +310,12 @@ async function banner(
   const size = config.cluster.managed ? nodes.length : Object.keys(peers).length;
   const title = texts.cluster(nodeId, `${size} ${size === 1 ? 'node' : 'nodes'}`);
   const tolerance = texts.tolerance(failedNodes(faultsToleratedMax), faultsToleratedNow);
-  return `${title}\n  ${tolerance}\n  raft  ${peers[nodeId] ?? ''}\n${where(join(config.serverData, nodeId))}`;
+  return `${title}\n  ${tolerance}\n  raft  ${peers[nodeId] ?? ''}\n${where(ownFolder(config))}`;
 }
 
 /** The same information as one line of JSON. */
-async function facts(
-  server: HoldfastServer,
-  { cluster, serverData, tls, acme }: Config,
-  ownerLink?: string,
-): Promise<string> {
+async function facts(server: HoldfastServer, config: Config, ownerLink?: string): Promise<string> {
+  const { cluster, tls, acme } = config;
   const { listening } = server;
   const registration = await registrationOf(server);
   const line = {
@@ -331,7 +324,7 @@ async function facts(
     server_address: listening.server,
     web_address: listening.web,
     tls: (tls ?? acme) !== undefined,
-    data: cluster ? join(serverData, cluster.nodeId) : serverData,
+    data: ownFolder(config),
     registration,
     ...(ownerLink !== undefined && { owner_link: ownerLink }),
   };

@@ -1,9 +1,9 @@
-import { join } from 'node:path';
 import type { Logger } from 'pino';
 import type { Contacts } from '../features/paging/operator-contacts/operator-contacts.js';
 import type { Acme } from '../node/acme/acme.js';
 import type { Backend } from '../node/backends/backend.js';
 import type { Config } from '../config/config.js';
+import { ownFolder } from '../config/own-folder.js';
 import { JobMetrics } from '../operations/metrics/job-metrics.js';
 import { StoreMetrics } from '../operations/metrics/store-metrics.js';
 import { Certificates } from '../transport/network/certificates.js';
@@ -38,7 +38,7 @@ export type ServerParts = ServerOptions & {
 /** Claims the data folder. Throws ConfigError, FolderError, EngineError or StartError; then nothing is left open. */
 export async function openParts(options: ServerOptions): Promise<ServerParts> {
   const { config, logger } = options;
-  const folder = config.cluster ? join(config.serverData, config.cluster.nodeId) : config.serverData;
+  const folder = ownFolder(config);
   const jobMetrics = new JobMetrics();
   const metrics = new StoreMetrics();
   const certificates = await openCertificates(config, logger, jobMetrics);

@@ -9,6 +9,7 @@ import type { JobObserver, JobOptions } from '../../platform/jobs/job.js';
 import type { Store } from '../../storage/kv/store.js';
 import type { AcmeConfig } from '../../config/acme-config.js';
 import type { Config } from '../../config/config.js';
+import { ownFolder } from '../../config/own-folder.js';
 import { nodeName } from '../dns/zone.js';
 import type { Admit, TcpPort } from '../../transport/network/tcp-port.js';
 import { readAuthorities } from '../../transport/network/tls-files.js';
@@ -95,7 +96,7 @@ export class Acme {
     const ca = settings.ca === undefined ? undefined : await readAuthorities('acme.ca', settings.ca);
     const wildcard = `*.${settings.name}`;
     const hosts = [settings.name, certifiableNodeName(config)].filter((name) => name !== undefined);
-    const folder = join(config.serverData, config.cluster?.nodeId ?? '', 'public-certificates');
+    const folder = join(ownFolder(config), 'public-certificates');
     const certificates = await PublicCertificates.open({
       sharedName: settings.name,
       // After `dns` is turned off, the cached wildcard bridges the time until HTTP-01 has succeeded.

@@ -6,6 +6,7 @@ import type { BlobStore } from '../../storage/blobs/blob-store.js';
 import { DiskBlobs } from '../../storage/blobs/disk-blobs.js';
 import type { Store } from '../../storage/kv/store.js';
 import type { Config } from '../../config/config.js';
+import { ownFolder } from '../../config/own-folder.js';
 import { filesFolder } from './files-folder.js';
 import type { BucketTimeouts } from './open-bucket.js';
 
@@ -14,12 +15,13 @@ import type { BucketTimeouts } from './open-bucket.js';
  * belongs to the server's user afterwards. A cluster's other nodes copy by themselves what is added here.
  */
 export async function withBlobs<Result>(
-  { serverData, cluster, files: { s3 } }: Config,
+  config: Config,
   store: Pick<Store, 'read'>,
   use: (contents: BlobStore) => Promise<Result>,
   timeouts?: BucketTimeouts,
 ): Promise<Result> {
-  const folder = cluster ? join(serverData, cluster.nodeId) : serverData;
+  const { s3 } = config.files;
+  const folder = ownFolder(config);
   const disk = await DiskBlobs.open(join(folder, filesFolder), { beside: true });
   try {
     const stored = s3 && (await readRow(store, tables.incarnation.at()));

@@ -1,9 +1,10 @@
 import { realpath } from 'node:fs/promises';
 import type { Config } from '../../config/config.js';
+import { ownFolder } from '../../config/own-folder.js';
 import { StartError } from '../../process/start-error.js';
 import { compareCopies } from './copy-position.js';
 import { UnsalvageableError } from './folder-copy.js';
-import { nodeFoldersIn, ownFolder, readMemberRecord } from './node-folders.js';
+import { nodeFoldersIn, readMemberRecord } from './node-folders.js';
 import { Survivor, incarnationOf } from './survivor.js';
 
 /** The configured node's data. If that is damaged, an intact folder beside it that is at least as new. Throws StartError. */

@@ -3,11 +3,6 @@ import { join } from 'node:path';
 import { NodeFolder } from '../../cluster/etcd-supervisor/node-folder.js';
 import type { FolderRecord } from '../../cluster/etcd-supervisor/node-folder.js';
 import { listFolder } from '../../platform/folder/system-entries.js';
-import type { Config } from '../../config/config.js';
-
-export function ownFolder({ serverData, cluster }: Config): string {
-  return join(serverData, cluster?.nodeId ?? '');
-}
 
 /** The record of a node that has had data, even if that is gone. */
 export async function readMemberRecord(folder: string): Promise<FolderRecord | undefined> {

@@ -2,7 +2,6 @@
 // two files in this server's folder. Every node sends for itself, because a node that left the sending to a peer could
 // not know whether that peer reaches the mail server (docs/development/design/notifications.md#direct-alerts).
 import { hostname } from 'node:os';
-import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Logger } from 'pino';
 import { TokenFile } from '../../adapters/smtp/token-file.js';
@@ -12,6 +11,7 @@ import { Job } from '../../platform/jobs/job.js';
 import { errorMessage } from '../../platform/text/error-message.js';
 import { withPeriod } from '../../platform/text/with-period.js';
 import type { Config } from '../../config/config.js';
+import { ownFolder } from '../../config/own-folder.js';
 import type { Condition, Conditions } from '../../node/conditions/conditions.js';
 import { alertText, stoppedId } from './alert-text.js';
 import type { AlertOrigin, Problem } from './alert-text.js';
@@ -73,7 +73,7 @@ export class DirectAlerts {
   constructor(private readonly options: DirectAlertsOptions) {
     const { config, logger } = options;
     const nodeId = config.cluster?.nodeId;
-    const folder = join(config.serverData, nodeId ?? '');
+    const folder = ownFolder(config);
     this.origin = { workspace: config.url === undefined ? hostname() : new URL(config.url).hostname, nodeId };
     this.file = new ContactFile(folder, config.alertWebhook !== undefined);
     this.outageFile = new OutageFile(folder, options.runtimeFolder);

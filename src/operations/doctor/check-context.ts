@@ -1,4 +1,3 @@
-import { join } from 'node:path';
 import type { ListCertificatesResponse } from '../../api/holdfast/internal/v1/certificate_pb.js';
 import { NodeHealth } from '../../api/holdfast/v1/cluster_pb.js';
 import type { GetStatusResponse, Node } from '../../api/holdfast/v1/cluster_pb.js';
@@ -7,6 +6,7 @@ import type { FolderRecord } from '../../cluster/etcd-supervisor/node-folder.js'
 import { parseAddress } from '../../cluster/etcd-supervisor/peers.js';
 import { AddressBook } from '../../cluster/names/address-book.js';
 import type { Config } from '../../config/config.js';
+import { ownFolder } from '../../config/own-folder.js';
 import { Unavailable } from './probes/attempt.js';
 import { diskOf } from './probes/disk.js';
 import type { Disk } from './probes/disk.js';
@@ -44,8 +44,8 @@ export async function openContext(
   path: string | undefined,
   timeout: number,
 ): Promise<CheckContext> {
-  const { serverData, cluster } = config;
-  const folder = join(serverData, cluster?.nodeId ?? '');
+  const { cluster } = config;
+  const folder = ownFolder(config);
   const record = cluster && (await NodeFolder.look(folder));
   // `join` records the members before the node has data.
   const enrolled = cluster?.managed ? await NodeFolder.readRecord(folder).catch(() => undefined) : undefined;

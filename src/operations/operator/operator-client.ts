@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { ShortPath } from '../../platform/folder/short-path.js';
 import { readLocalConfig } from '../../config/local-config.js';
 import type { LocalConfigRequest } from '../../config/local-config.js';
+import { ownFolder } from '../../config/own-folder.js';
 import { StartError } from '../../process/start-error.js';
 
 /** Name of the socket in the data folder of a server or node. */
@@ -19,8 +20,7 @@ export type OperatorPath = { readonly path: string; readonly close: () => Promis
  * ConfigError or StartError.
  */
 export async function findOperatorSocket(request: LocalConfigRequest): Promise<OperatorPath> {
-  const { serverData, cluster } = readLocalConfig(request);
-  return operatorSocketIn(cluster ? join(serverData, cluster.nodeId) : serverData);
+  return operatorSocketIn(ownFolder(readLocalConfig(request)));
 }
 
 /** The same for a known data folder. Throws StartError, with the system's error as its cause. */

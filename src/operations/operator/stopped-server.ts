@@ -7,6 +7,7 @@ import { ConfigError } from '../../config/config.js';
 import type { Config } from '../../config/config.js';
 import { installedPath, localConfigPath, readLocalConfig } from '../../config/local-config.js';
 import type { LocalConfigRequest } from '../../config/local-config.js';
+import { ownFolder } from '../../config/own-folder.js';
 import { operatorSocketIn } from './operator-client.js';
 
 /**
@@ -16,8 +17,8 @@ import { operatorSocketIn } from './operator-client.js';
 export async function describeStoppedServer(request: LocalConfigRequest): Promise<string | undefined> {
   const config = tryConfig(request);
   if (!config) return undefined;
-  const { serverData, cluster } = config;
-  const folder = cluster ? join(serverData, cluster.nodeId) : serverData;
+  const { cluster } = config;
+  const folder = ownFolder(config);
   if (!existsSync(join(folder, markerName)) || !(await isStopped(folder))) return undefined;
   const name = cluster ? `The node ${cluster.nodeId}` : 'The server';
   return `${name} is not running on this machine. To start it: ${startCommand(localConfigPath(request.configPath), config)}`;

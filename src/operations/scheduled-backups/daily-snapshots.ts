@@ -10,15 +10,11 @@ import type { Store } from '../../storage/kv/store.js';
 import { snapshotsFolder } from '../../config/backup-config.js';
 import type { BackupConfig } from '../../config/backup-config.js';
 import type { Config } from '../../config/config.js';
+import { ownFolder } from '../../config/own-folder.js';
 import { hour } from '../../platform/time/durations.js';
 
 type Place = Pick<Config, 'serverData' | 'cluster'>;
 export type SnapshotDefault = { readonly enabled: boolean; readonly since: Time };
-
-/** The data folder of this server alone. */
-export function ownFolder({ serverData, cluster }: Place): string {
-  return join(serverData, cluster?.nodeId ?? '');
-}
 
 export function snapshotsPath(config: Place): string {
   return join(ownFolder(config), snapshotsFolder);

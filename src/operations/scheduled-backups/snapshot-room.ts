@@ -12,7 +12,7 @@ import { MomentReader } from '../../data/store-io/moment-reader.js';
 import type { Moment } from '../../storage/kv/moment.js';
 import { wait } from '../backup/export-import.js';
 import type { Config } from '../../config/config.js';
-import { ownFolder } from './daily-snapshots.js';
+import { ownFolder } from '../../config/own-folder.js';
 
 type Place = Pick<Config, 'serverData' | 'cluster'>;
 

@@ -1,6 +1,6 @@
 import { open, rm } from 'node:fs/promises';
 import { arch, availableParallelism, loadavg, release, totalmem, type } from 'node:os';
-import { join, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { toJson } from '@bufbuild/protobuf';
 import { Code, ConnectError, createClient } from '@connectrpc/connect';
 import { SupportService } from '../../api/holdfast/internal/v1/support_pb.js';
@@ -11,6 +11,7 @@ import { errorMessage } from '../../platform/text/error-message.js';
 import { ConfigFile } from '../../config/config-file.js';
 import { localConfigPath } from '../../config/local-config.js';
 import type { LocalConfigRequest } from '../../config/local-config.js';
+import { ownFolder } from '../../config/own-folder.js';
 import { readUsableConfig } from '../doctor/checks/configuration.js';
 import { diagnose } from '../doctor/doctor.js';
 import { Unavailable, attempt } from '../doctor/probes/attempt.js';
@@ -65,7 +66,7 @@ export async function writeSupportBundle(
 /** No part depends on another, and none fails the bundle. */
 async function collect(request: LocalConfigRequest): Promise<Bundle> {
   const { config } = readUsableConfig(request);
-  const folder = config && join(config.serverData, config.cluster?.nodeId ?? '');
+  const folder = config && ownFolder(config);
   const content = readContent(request);
   const { settings, variables, secrets } = redactSettings(
     content instanceof Unavailable ? {} : content,

@@ -1,5 +1,4 @@
 import { lookup } from 'node:dns/promises';
-import { join } from 'node:path';
 import {
   isLoopback,
   raftListenAddress,
@@ -9,6 +8,7 @@ import { AddressBook } from '../../cluster/names/address-book.js';
 import { programName } from '../../platform/text/program-name.js';
 import { ConfigError } from '../../config/config.js';
 import type { Config } from '../../config/config.js';
+import { ownFolder } from '../../config/own-folder.js';
 
 export { isLoopback };
 
@@ -45,8 +45,8 @@ export async function requireSafeAddresses(config: Config, address: string): Pro
   }
 }
 
-async function readNames({ serverData, cluster }: Config): Promise<AddressBook> {
-  return AddressBook.read(join(serverData, cluster?.nodeId ?? ''));
+async function readNames(config: Config): Promise<AddressBook> {
+  return AddressBook.read(ownFolder(config));
 }
 
 async function requireSafeEndpoint(endpoint: string): Promise<void> {

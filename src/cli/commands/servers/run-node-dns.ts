@@ -1,8 +1,8 @@
-import { join } from 'node:path';
 import { printable } from '../../../client/display-text/printable.js';
 import type { Config } from '../../../config/config.js';
 import { readLocalConfig } from '../../../config/local-config.js';
 import type { LocalConfigRequest } from '../../../config/local-config.js';
+import { ownFolder } from '../../../config/own-folder.js';
 import { compareDelegation } from '../../../node/delegation/compare-delegation.js';
 import type { Difference } from '../../../node/delegation/compare-delegation.js';
 import { recordsJson, recordsOf, zoneFileLines } from '../../../node/delegation/dns-records.js';
@@ -66,8 +66,8 @@ export async function runNodeDns(request: LocalConfigRequest, output: Output): P
   if (state !== 'matches') process.exitCode = exitStatus.refused;
 }
 
-async function isCurrent({ serverData, cluster }: Config): Promise<boolean> {
-  const status = await readLocalStatus(join(serverData, cluster?.nodeId ?? ''), timeout);
+async function isCurrent(config: Config): Promise<boolean> {
+  const status = await readLocalStatus(ownFolder(config), timeout);
   return !(status instanceof Unavailable) && !status.conditions.some(({ id }) => id === 'NO_MAJORITY');
 }
 

@@ -81,7 +81,12 @@ it('replaces a dead member at another address while writes go on, and every node
     expect(await get(cluster.get('node3').client, `w${i}`)).toBe(String(i));
   }
   // A node that ran meanwhile has learned of it: now it refuses what it was configured with before.
-  await eventually('it is said', () => cluster.log.find('warn', 'members have changed').length >= 2);
+  // Each may first have warned that node3 is missing, so only warnings with its new address count.
+  await eventually(
+    'both have said so',
+    () =>
+      cluster.log.find('warn', 'members have changed').filter((text) => text.includes(address)).length === 2,
+  );
   await cluster.closeNode('node2');
   expect(await cluster.refusal('node2')).toMatchObject({
     code: 'PEERS_DIFFER',

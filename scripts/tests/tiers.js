@@ -12,6 +12,8 @@ const samples = ['test/browser/newcomers.test.ts', 'test/robustness/files.test.t
 const videoCalls = 'test/browser/calls.test.ts';
 /** Its commands take many round trips between five delayed hosts. Beside other clusters, they miss their deadlines. */
 const pagesOnHosts = 'test/hosts/on-call.test.ts';
+/** An overloaded node does not judge its leader, by design. Beside other clusters, every node can be overloaded. */
+const partialFailures = 'test/hosts/partial-failures.test.ts';
 /** What the other tests of `npm test` may need. */
 const basics = ['build', 'strace', 'script'];
 /**
@@ -78,7 +80,7 @@ export function stagesOf(files) {
   const alone = files.filter(
     (file) =>
       file.startsWith('test/long/') ||
-      [videoCalls, pagesOnHosts].includes(file) ||
+      [videoCalls, pagesOnHosts, partialFailures].includes(file) ||
       (needs(file, 'chromium') && needs(file, 'etcd')),
   );
   const hasBrowser = (/** @type {string} */ file) => needs(file, 'chromium') || needs(file, 'webkit');

@@ -12,7 +12,7 @@ const samples = ['test/browser/newcomers.test.ts', 'test/robustness/files.test.t
 const videoCalls = 'test/browser/calls.test.ts';
 /** Its commands take many round trips between five delayed hosts. Beside other clusters, they miss their deadlines. */
 const pagesOnHosts = 'test/hosts/on-call.test.ts';
-/** An overloaded node does not judge its leader, by design. Beside other clusters, every node can be overloaded. */
+/** Beside other clusters, Raft can replace a leader before the nodes do: its etcd stalls, or they are too loaded to judge it. */
 const partialFailures = 'test/hosts/partial-failures.test.ts';
 /** What the other tests of `npm test` may need. */
 const basics = ['build', 'strace', 'script'];

@@ -9,7 +9,7 @@ import type { Person } from '../testkit/browser/browser.js';
 import { inOutbox } from '../testkit/browser/on-device.js';
 import { named, pattern, regex, t } from '../testkit/browser/texts.js';
 import { violations } from '../testkit/browser/violations.js';
-import { connect, login } from '../testkit/client/api-client.js';
+import { connect, join, login } from '../testkit/client/api-client.js';
 import { picture } from '../testkit/data/media.js';
 import { shared } from '../testkit/lifetime.js';
 import { itLong } from '../testkit/runner/how-often.js';
@@ -42,6 +42,29 @@ async function bring({ page }: Person, how: 'drop' | 'paste', name: string, text
     document.body.dispatchEvent(new ${event}, init));
   }`);
 }
+
+it('keeps files that are dropped or pasted before the part for files has loaded', async () => {
+  const ivy = await browser.person();
+  let release = (): void => undefined;
+  const released = new Promise<void>((resolve) => (release = resolve));
+  await ivy.context.route('**/assets/files-chunk-*.js', async (route) => {
+    await released;
+    await route.continue();
+  });
+  await join(connect(server().address), 'jon');
+  await ivy.signUp(server().webAddress, 'ivy');
+  await ivy.talkTo('jon');
+  await bring(ivy, 'drop', 'dropped.txt', 'dropped');
+  await bring(ivy, 'paste', 'pasted.txt', 'pasted');
+  expect(await ivy.page.locator('input[type=file]').count()).toBe(0);
+
+  release();
+  await expect.poll(() => chosen(ivy).getByRole('listitem').count()).toBe(2);
+  await ivy.say('jon', 'both of them');
+  await ivy.messages('jon').getByText(t('conversation.sent'), { exact: true }).waitFor();
+  await ivy.messages('jon').getByText('dropped').waitFor();
+  await ivy.messages('jon').getByText('pasted').waitFor();
+});
 
 it('sends what is chosen, dropped and pasted with one text, and others save it', async () => {
   const [ann, ben] = await talking('ann', 'ben');

@@ -3,6 +3,7 @@ import type { ComponentProps } from 'react';
 import { isEncrypted } from '../../../../src/model/content/encryption.js';
 import { FilesToSend } from '../../files/lazy.js';
 import type { ComposerFiles, FileSources } from '../../files/upload/composer-files.js';
+import { useFileDrop } from '../../files/upload/use-file-drop.js';
 import { t } from '../../i18n/translate.js';
 import type { Partner } from '../../model/conversations/partner.js';
 import { IconButton } from '../../ui/controls/icon-button.js';
@@ -31,16 +32,29 @@ export const ComposerButtons = memo(function ComposerButtons(props: ComposerButt
   const { field, message, hasText, hasFiles, urgentMode } = tools;
   const encrypted = isEncrypted(message.timeline.conversationId);
   const sources = useRef<FileSources>(null);
+  // Files can be pasted or dropped before `FilesToSend` has loaded. They wait for it here.
+  const waiting = useRef<File[]>([]);
+  const handOver = () => {
+    if (waiting.current.length > 0) sources.current?.add(waiting.current.splice(0));
+  };
+  const isOver = useFileDrop(field, (files) => {
+    waiting.current.push(...files);
+    handOver();
+  });
   return (
     <>
       {/* They appear together, because the toolbar's buttons open the file chooser and the recorder. */}
       <LazyBoundary>
         <FilesToSend
-          ref={sources}
+          ref={(loaded) => {
+            sources.current = loaded;
+            handOver();
+          }}
           draft={draft}
           username={message.timeline.threadSeq || encrypted ? undefined : partner.username}
           to={partner.name}
           isEmpty={!hasText}
+          isOver={isOver}
           onChange={onFiles}
           onSend={onSend}
         />

@@ -8,5 +8,9 @@ export type ComposerFiles = {
   readonly take: () => { readonly files: Promise<readonly WaitingFile[]>; readonly putBack: () => void };
 };
 
-/** What the composer's buttons start. */
-export type FileSources = { readonly choose: () => void; readonly record: () => void };
+/** The ways in which the composer adds files. */
+export type FileSources = {
+  readonly add: (files: readonly File[]) => void;
+  readonly choose: () => void;
+  readonly record: () => void;
+};

@@ -20,7 +20,6 @@ import { ChosenTile } from './chosen-tile.js';
 import type { ComposerFiles, FileSources } from './composer-files.js';
 import styles from './files-to-send.module.css';
 import { contents } from '../transfer/outbox-blobs.js';
-import { useFileDrop } from './use-file-drop.js';
 import { useVoiceRecording } from './use-voice-recording.js';
 import type { Ending } from './use-voice-recording.js';
 import { VoiceRecorder } from './voice-recorder.js';
@@ -37,6 +36,8 @@ type FilesToSendProps = {
   readonly onChange: (enclosed: ComposerFiles | undefined) => void;
   /** Whether the message has no text. */
   readonly isEmpty: boolean;
+  /** Whether files are being dragged over the page. */
+  readonly isOver: boolean;
   /** Sends the message with the files that `onChange` has received. */
   readonly onSend: () => void;
 };
@@ -45,7 +46,16 @@ type FilesToSendProps = {
 const detailed = /^(image|video)\//;
 
 /** Adds files or a recording to a message, and shows the files that will be sent with it. */
-export function FilesToSend({ ref, draft, username, to, onChange, isEmpty, onSend }: FilesToSendProps) {
+export function FilesToSend({
+  ref,
+  draft,
+  username,
+  to,
+  onChange,
+  isEmpty,
+  isOver,
+  onSend,
+}: FilesToSendProps) {
   const { saved } = useSession();
   const name = `${saved.accountId} ${draft}`;
   const chosen = useSyncExternalStore(chosenFiles.subscribe, () => chosenFiles.get(name));
@@ -85,9 +95,17 @@ export function FilesToSend({ ref, draft, username, to, onChange, isEmpty, onSen
     contents.tidy(chosenFiles.allIds()).catch(() => undefined);
   }, []);
 
+  const add = (added: readonly File[]) => {
+    void chosenFiles.add(name, added);
+    focusWriting();
+  };
   const [ended, setEnded] = useState<Ending>();
   const voice = useVoiceRecording(name, setEnded);
-  useImperativeHandle(ref, () => ({ choose: () => input.current?.click(), record: () => voice.start() }));
+  useImperativeHandle(ref, () => ({
+    add,
+    choose: () => input.current?.click(),
+    record: () => voice.start(),
+  }));
   const afterRecording = useEffectEvent(() => {
     setEnded(undefined);
     focusWriting();
@@ -100,11 +118,6 @@ export function FilesToSend({ ref, draft, username, to, onChange, isEmpty, onSen
     if (isDue) afterRecording();
   }, [isDue]);
 
-  const add = (added: readonly File[]) => {
-    void chosenFiles.add(name, added);
-    focusWriting();
-  };
-  const isOver = useFileDrop(input, add);
   return (
     <>
       {(hasFiles || problem !== '') && !voice.recording && (

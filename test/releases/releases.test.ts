@@ -1,9 +1,10 @@
 // The folders beside this file come from scripts/record-release.js.
 import { readdirSync } from 'node:fs';
-import { readFile, writeFile } from 'node:fs/promises';
+import { readFile, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { JsonObject, JsonValue } from '@bufbuild/protobuf';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { databaseIn } from '../../src/storage/lmdb/data-folder.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
 import { ServerProcess } from '../testkit/server/server-process.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
@@ -47,6 +48,9 @@ describe.each(versions)('release %s', (version) => {
       config,
     ]);
     expect(status, err).toBe(0);
+    // A server ignores a clock that is more than a week behind its database's last write.
+    const written = new Date(recording.time);
+    await utimes(databaseIn(join(folder, 'data')), written, written);
 
     const server = await ServerProcess.start(folder, { env });
     const client = new ReleaseClient(fixture('api.binpb.gz'), server.address);

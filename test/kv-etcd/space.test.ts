@@ -94,6 +94,7 @@ describe('etcd: space', () => {
       client: cluster.member(1).client,
       prefix: 'kept/',
       full: () => full,
+      reserveUsed: () => 0.3,
     });
     await write(store, put('a', ''));
     full = true;
@@ -102,7 +103,9 @@ describe('etcd: space', () => {
     const before = await revision();
     await expect(commit({})).rejects.toMatchObject({ code: 'OUT_OF_SPACE' });
     await expect(commit({ reserve: false })).rejects.toMatchObject({ code: 'OUT_OF_SPACE' });
+    await expect(commit({ reserve: 0.25 })).rejects.toMatchObject({ code: 'OUT_OF_SPACE' });
     expect(await revision()).toBe(before);
+    expect((await commit({ reserve: 0.5 })).ok).toBe(true);
     expect((await commit({ reserve: true })).ok).toBe(true);
     expect((await store.read([{ key: bytes('a') }])).results[0]).toEqual([]);
     full = false;

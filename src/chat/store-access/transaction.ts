@@ -34,7 +34,7 @@ type PutOptions = {
 export class Transaction {
   private readonly checks: Check[] = [];
   private readonly writes: Write[] = [];
-  private reserve = false;
+  private reserve: boolean | number = false;
   private canWait = false;
   private schema = 1;
 
@@ -85,9 +85,9 @@ export class Transaction {
     this.writes.push(...writes);
   }
 
-  /** Lets the commit use the space that is reserved for deletions, so that it works in a full store. */
-  useReserve(): void {
-    this.reserve = true;
+  /** Lets the commit work in a full store. What can grow without limit gets only a share of the reserve (`reserveShares`). */
+  useReserve(share: true | number = true): void {
+    this.reserve = share;
   }
 
   /** See `Commit.canWait`. */

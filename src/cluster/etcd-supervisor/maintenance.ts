@@ -13,7 +13,14 @@ import { memberStatus } from './member-status.js';
 import type { MemberStatus, SharedStatus } from './member-status.js';
 import { addressOf } from './peer-client.js';
 import type { PeerClient } from './peer-client.js';
-import { defragmentationPays, hasRoomToDelete, isRelieved, isTight, spaceStatus } from './space.js';
+import {
+  defragmentationPays,
+  hasRoomToDelete,
+  isRelieved,
+  isTight,
+  reserveUsed,
+  spaceStatus,
+} from './space.js';
 import type { SpaceStatus } from './space.js';
 
 /** All in milliseconds. */
@@ -135,6 +142,12 @@ export class Maintenance {
   /** Undefined until the member has answered. */
   get space(): SpaceStatus | undefined {
     return this.current;
+  }
+
+  /** The share of the reserve that is used. It counts what was written since the last check, because a flood is faster. */
+  get reserveUsed(): number {
+    const { current, written } = this;
+    return current ? reserveUsed({ ...current, sizeBytes: current.sizeBytes + written }) : 0;
   }
 
   /** Whether a defragmentation is running. The member does not answer during it. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { MemberStatus } from './member-status.js';
-import { defragmentationPays, isRelieved, spaceStatus } from './space.js';
+import { defragmentationPays, isRelieved, reserveUsed, spaceStatus } from './space.js';
 import type { SpaceLevel } from './space.js';
 
 const quota = 1_000 * 1_048_576;
@@ -27,6 +27,11 @@ it('has three levels of fullness, and is full while any member has raised the al
   ]);
   expect(space(1, 1, [{ memberId: 'a', type: 'NOSPACE' }]).level).toBe('full');
   expect(space(1, 1, [{ memberId: 'a', type: 'CORRUPT' }]).level).toBe('ok');
+});
+
+it('measures the reserve from the level `full` to the quota', () => {
+  const used = [50, 90, 95, 100].map((percent) => reserveUsed(space(percent, 0)).toFixed(2));
+  expect(used).toEqual(['0.00', '0.00', '0.50', '1.00']);
 });
 
 it('keeps more for deleting of a small quota', () => {

@@ -1,7 +1,7 @@
 import type { MemberStatus } from './member-status.js';
 
 /**
- * `warn`: an operator should act. `full`: only writes that free space are accepted. The rest of the quota is
+ * `warn`: an operator should act. `full`: only writes that free space or page are accepted. The rest of the quota is
  * reserved for them. When the quota is reached, etcd itself refuses every write.
  */
 export type SpaceLevel = 'ok' | 'warn' | 'full';
@@ -42,6 +42,12 @@ export function spaceStatus(status: MemberStatus, quotaBytes: number, before: Sp
 export function isRelieved(space: SpaceStatus): boolean {
   const used = space.sizeBytes / space.quotaBytes;
   return used < fullPart(space.quotaBytes) || (hasRoomToDelete(space) && !hasFreePages(space));
+}
+
+/** The share that is used of the space between the level `full` and the quota. */
+export function reserveUsed({ sizeBytes, quotaBytes }: SpaceStatus): number {
+  const full = fullPart(quotaBytes);
+  return Math.max(0, (sizeBytes / quotaBytes - full) / (1 - full));
 }
 
 export function hasRoomToDelete({ sizeBytes, quotaBytes }: SpaceStatus): boolean {

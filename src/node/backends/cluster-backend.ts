@@ -235,6 +235,7 @@ export class ClusterBackend implements Backend {
     const options = {
       client,
       full: () => maintenance.space?.level === 'full',
+      reserveUsed: () => maintenance.reserveUsed,
       onWritten: (bytes: number) => {
         if (bytes > 0) this.options.jobObserver.rest?.interrupt();
         maintenance.noteWritten(bytes);

@@ -52,6 +52,8 @@ export type EtcdStoreOptions = {
   readonly prefix?: string;
   /** While it returns true, commits without `reserve` are refused with OUT_OF_SPACE. Default: never. */
   readonly full?: () => boolean;
+  /** The share of the reserve that is used, 0 or more. See `Commit.reserve`. Default: 0. */
+  readonly reserveUsed?: () => number;
   /** Bytes of changes kept in memory for `changes`. Default: 32 MiB. */
   readonly feedBytes?: number;
   /** The same for changes that all readers have had. Default: `feedBytes`. */
@@ -97,7 +99,7 @@ export class EtcdStore implements Store {
     this.client = client;
     this.keyspace = new Keyspace(options.prefix ?? dataPrefix);
     this.leader = new LeaderWatch(client, () => this.group.refuseWaiting());
-    this.space = new Space(client, options.full ?? (() => false));
+    this.space = new Space(client, options.full ?? (() => false), options.reserveUsed);
     this.group = new GroupCommit({
       client,
       keyspace: this.keyspace,
@@ -267,8 +269,8 @@ export class EtcdStore implements Store {
    */
   async commitHere(commit: Commit, expires: number): Promise<CommitResult> {
     const latest = Math.min(expires, performance.now() + budgets.commit);
-    // The members' database files differ in size. The other node has already checked that its own is not
-    // full.
+    // The members' database files differ in size. The other node has already checked that its own has
+    // room for this commit.
     const permitted = { ...commit, reserve: true };
     return this.commitWith((one) => this.local.submit(one, latest), permitted, {});
   }

@@ -18,6 +18,7 @@ export class Space {
   constructor(
     private readonly client: EtcdClient,
     private readonly full: () => boolean,
+    private readonly reserveUsed: () => number = () => 0,
   ) {}
 
   /** Call this when etcd reports that its space is used up. */
@@ -28,7 +29,9 @@ export class Space {
 
   /** Throws OUT_OF_SPACE. */
   require(commit: Commit): void {
-    if (this.full() && !commit.reserve) throw outOfSpace('the remaining space is reserved for deletions');
+    const share = Number(commit.reserve ?? 0);
+    if (share < 1 && this.full() && this.reserveUsed() >= share)
+      throw outOfSpace('the remaining space is reserved');
     if (this.alarmed && hasPuts(commit)) throw outOfSpace('the cluster has used up its quota');
   }
 

@@ -31,3 +31,7 @@ export class StoreError extends Error {
     return this.code === 'UNAVAILABLE';
   }
 }
+
+export function isOutOfSpace(error: unknown): boolean {
+  return error instanceof StoreError && error.code === 'OUT_OF_SPACE';
+}

@@ -60,8 +60,11 @@ export type Write =
 export type Commit = {
   readonly checks: readonly Check[];
   readonly writes: readonly Write[];
-  /** Allows the commit to use the space that is reserved for deletions. Default: false. */
-  readonly reserve?: boolean;
+  /**
+   * Allows the commit to use the space that a full store has in reserve. A number from 0 to 1 allows it only until that share
+   * of the reserve is used, by whichever commits. Default: false.
+   */
+  readonly reserve?: boolean | number;
   /** Nobody is held up by this commit, so a busy store may delay it briefly, to write it with others. Default: false. */
   readonly canWait?: boolean;
 };

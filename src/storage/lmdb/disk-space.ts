@@ -5,6 +5,8 @@ const relief = 1_024 * 1_024;
 /** The free space is measured again after this many milliseconds, or this many written bytes. */
 const lookInterval = 1_000;
 const lookBytes = 2 * 1_024 * 1_024;
+/** The same within the reserve, because a commit can take several times its bytes in pages. */
+const reserveLookBytes = 64 * 1_024;
 
 export type StoreSize = {
   /** Size of the database file. */
@@ -36,7 +38,8 @@ export class DiskSpace {
   /** Measures the free space if the last measurement is too old. Returns whether it did. */
   async look(): Promise<boolean> {
     const now = performance.now();
-    if (now < this.lookAgain && this.unseen < lookBytes) return false;
+    const mostUnseen = this.left < reservedBytes ? reserveLookBytes : lookBytes;
+    if (now < this.lookAgain && this.unseen < mostUnseen) return false;
     // If the space can't be measured, the disk does not count as full.
     const size = await this.measure().catch(() => undefined);
     this.left = size ? writableBytes(size) : Infinity;
@@ -46,9 +49,10 @@ export class DiskSpace {
     return true;
   }
 
-  /** Returns whether a commit fits, and reserves its bytes. */
-  take(bytes: number, reserve: boolean): boolean {
-    if (!reserve && (this.full || this.left - bytes < reservedBytes)) {
+  /** Returns whether a commit fits, and reserves its bytes. `share`: of the reserve that it may use, from 0 to 1. */
+  take(bytes: number, share: number): boolean {
+    const isBeyondShare = share < 1 && this.left - bytes < reservedBytes * (1 - share);
+    if (isBeyondShare || (share === 0 && this.full)) {
       this.full = true;
       return false;
     }

@@ -475,13 +475,10 @@ export class LmdbStore implements Store {
       if (this.holdsReserve) await preallocate(this.folder.database, this.files);
     }
     return pending.filter(({ commit, bytes, reject }) => {
-      const fits = this.space.take(bytes, commit.reserve === true);
+      const fits = this.space.take(bytes, Number(commit.reserve ?? 0));
       if (!fits)
         reject(
-          new StoreError(
-            'OUT_OF_SPACE',
-            'the disk is nearly full, and the remaining space is reserved for deletions',
-          ),
+          new StoreError('OUT_OF_SPACE', 'the disk is nearly full, and the remaining space is reserved'),
         );
       return fits;
     });

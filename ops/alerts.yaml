@@ -194,7 +194,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: 'The database is full and is rejecting new messages and accounts'
+          summary: 'The database is full and is rejecting chat messages and new accounts'
       - alert: HoldfastLeaderChanges
         expr: >-
           increase(holdfast_leader_changes_total[15m]) > 6

@@ -57,6 +57,9 @@ export class Replica implements Store {
   async commit(commit: Commit, options?: RequestOptions): Promise<CommitResult> {
     this.requireOpen(options);
     validateCommit(commit);
+    const share = Number(commit.reserve ?? 0);
+    if (share < 1 && this.data.reserveUsed >= share)
+      throw new StoreError('OUT_OF_SPACE', 'the store is full');
     return this.link.request({ kind: 'commit', rows: commit.writes }, () => this.data.commit(commit));
   }
 

@@ -29,6 +29,8 @@ export class Revisions implements StoredView {
   readonly log: { readonly batch: ChangeBatch; readonly time: number }[] = [];
   /** Each is called once, at the next commit. */
   readonly waiting: (() => void)[] = [];
+  /** The share of the reserve that is used. From 0 on, the store is full. */
+  reserveUsed = -1;
   private readonly rows = new Map<string, Version>();
   /** Sorted. */
   private readonly names: string[] = [];

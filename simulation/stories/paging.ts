@@ -1,3 +1,4 @@
+import { reserveShares } from '../../src/chat/store-access/reserve-shares.js';
 import { OnCallTeam } from '../stage/on-call-team.js';
 import type { Alert } from '../stage/on-call-team.js';
 import type { Scenario, Stage } from '../stage/stage.js';
@@ -7,13 +8,21 @@ const steps = {
   recover: async (team, alert) => team.tell(alert, false),
   storm: async (team) => team.beginStorm(),
   snooze: async (team) => team.work('snooze'),
+  /** The store is full, but has room for pages. */
+  full: (_team, _alert, stage) => useReserve(stage, 0),
+  /** New pages are refused too. */
+  exhausted: (_team, _alert, stage) => useReserve(stage, reserveShares.page),
   window: async (team) => team.startWindow(),
   end: async (team) => team.endWindows(),
   /** Long enough for the leader's jobs, but not for an election. */
   soon: async (_team, _alert, stage) => stage.wait(700),
   /** Long enough for an election, and for the new leader's jobs. */
   wait: async (_team, _alert, stage) => stage.wait(2_800),
-} satisfies Record<string, (team: OnCallTeam, alert: Alert, stage: Stage) => Promise<void>>;
+} satisfies Record<string, (team: OnCallTeam, alert: Alert, stage: Stage) => Promise<void> | void>;
+
+function useReserve(stage: Stage, share: number): void {
+  stage.cluster.environment.data.reserveUsed = share;
+}
 
 type Steps = readonly (keyof typeof steps)[];
 
@@ -46,4 +55,7 @@ export const pagingStories: readonly Scenario[] = [
   story('alert', ['storm', 'fire', 'wait'], ['snooze', 'recover', 'wait'], 'alert_storms'),
   story('alert', ['storm', 'fire', 'wait', 'snooze', 'wait'], ['recover']),
   story('alert', ['storm', 'window', 'fire'], ['end', 'wait', 'recover', 'wait'], 'maintenance_windows'),
+  story('alert', ['full'], ['fire', 'recover', 'fire']),
+  story('monitor', ['full'], ['fire', 'wait', 'recover', 'wait'], 'heartbeat_monitors'),
+  story('alert', ['storm', 'full', 'fire', 'exhausted'], ['soon', 'recover', 'wait'], 'alert_storms'),
 ];

@@ -1,3 +1,4 @@
+import { pagesRefused } from '../node/conditions/node-conditions.js';
 import { Heartbeat } from '../operations/direct-alerts/heartbeat.js';
 import { HealthSampler } from '../operations/health/health-sampler.js';
 import { addAcmeMetrics } from '../operations/metrics/acme-metrics.js';
@@ -62,6 +63,7 @@ export class Monitoring implements Component {
     });
     addBackupMetrics(registry, running.backups, config.backup);
     metrics.addTo(registry);
+    cluster.conditions.watch(() => (metrics.arePagesRefused ? [pagesRefused] : []));
     jobMetrics.addTo(registry);
     addBotMetrics(registry, () => running.created?.eventLosses);
     addSignInMetrics(registry, running.wiring.providers);

@@ -2,26 +2,17 @@ import { expect, it } from 'vitest';
 import { OidcProvider } from '../../src/adapters/oidc/oidc-provider.js';
 import { returnPath } from '../../src/features/identity/single-sign-on/oidc/sign-ins.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
-import { StoreError } from '../../src/storage/kv/store-error.js';
 import { operator } from '../testkit/domain/admin.js';
 import { filesOnDisk, uploadTo } from '../testkit/domain/files.js';
 import { login, password, say, silentLogger, startChat } from '../testkit/domain/test-chat.js';
 import { IdentityProvider, clientId, clientSecret } from '../testkit/external/identity-provider.js';
+import { fillable } from '../testkit/store/fillable.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
-import { storeOver } from '../testkit/store/store-over.js';
 
-/** After `fill`, the store takes only commits that may use its reserve, as both adapters do. */
 async function fillableStore() {
-  const inner = new MemoryStore();
-  await raiseSchema(inner);
-  let full = false;
-  const store = storeOver(inner, {
-    commit: (commit, options) =>
-      full && !commit.reserve
-        ? Promise.reject(new StoreError('OUT_OF_SPACE', 'full'))
-        : inner.commit(commit, options),
-  });
-  return { store, fill: () => (full = true) };
+  const store = new MemoryStore();
+  await raiseSchema(store);
+  return { store, fill: fillable(store) };
 }
 
 it('starts, deletes and takes rights away', async () => {

@@ -8,6 +8,7 @@ import { freePorts } from '../../harness/free-port.js';
 import { noLimits } from '../../harness/no-limits.js';
 import { Program } from '../../harness/program.js';
 import { connect, join, login, password, refusalOf } from '../testkit/client/api-client.js';
+import { pageWhileFull } from '../testkit/client/page-while-full.js';
 import { itLong } from '../testkit/runner/how-often.js';
 import { ServerProcess } from '../testkit/server/server-process.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
@@ -84,6 +85,16 @@ it('refuses sends on a full disk, keeps what was acknowledged, and goes on once 
   expect(await stored()).toEqual(acknowledged);
   expect(await server.stop()).toBe(0);
 });
+
+it('pages on a full disk, and a flood of alerts leaves room for other pages, acknowledging and deleting', async () => {
+  const disk = await temporaryFolder();
+  const mount = 'mount -t tmpfs -o size=12m tmpfs "$0" && exec "$@"';
+  const wrapper = ['unshare', '--map-root-user', '--mount', 'sh', '-c', mount, disk];
+  const config = { server_data: joinPath(disk, 'data'), limits: noLimits };
+  const server = await ServerProcess.start(await temporaryFolder(), { config, wrapper });
+  const alert = await pageWhileFull(server);
+  expect(await alert('[FIRING:1] db3')).toBeGreaterThan(0n);
+}, 120_000);
 
 itLong('logs in and deletes after another program has taken all space, also after a restart', async () => {
   const disk = await temporaryFolder();

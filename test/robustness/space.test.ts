@@ -4,6 +4,7 @@ import { eventually } from '../../harness/deadline.js';
 import { noLimits } from '../../harness/no-limits.js';
 import { SpaceLevel } from '../../src/api/holdfast/v1/cluster_pb.js';
 import { refusalOf } from '../testkit/client/api-client.js';
+import { pageWhileFull } from '../testkit/client/page-while-full.js';
 import { joinSurely } from '../testkit/client/patient-client.js';
 import { repeated } from '../testkit/client/repeated.js';
 import { untilAvailable } from '../testkit/client/until-available.js';
@@ -107,4 +108,9 @@ it('refuses sends when the store is full, reads and deletes on, and sends again 
     'the metrics say that, too',
     async () => (await metric(first, 'holdfast_store_space_level')) < 2,
   );
+}, 240_000);
+
+it('pages when the store is full, and a flood of alerts leaves room for acknowledging and deleting', async () => {
+  const cluster = await TestCluster.start(3, { store_quota_bytes: 2 * quota, limits: noLimits });
+  await pageWhileFull(cluster.node(1));
 }, 240_000);

@@ -199,7 +199,7 @@ export const reasons = {
   ],
   STORE_FULL: [
     'RESOURCE_EXHAUSTED',
-    'The server is out of storage, so you can only read and delete. Ask the server operator to add space.',
+    "The server is out of storage and can't save this. You can still read and delete. Ask the server operator to add space.",
   ],
   STORE_UNAVAILABLE: [
     'UNAVAILABLE',

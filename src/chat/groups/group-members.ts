@@ -1,6 +1,7 @@
 import { addedAtOnce } from '../../model/limits.js';
 import { dismiss, findHeir, heirOf, isLastPerson, promote } from '../commits/groups/group-roster.js';
 import type { Heir } from '../commits/groups/group-roster.js';
+import type { Join } from '../commits/groups/member-changes.js';
 import type { ChatContext } from '../context/chat-context.js';
 import type { Caller, MemberRole } from '../context/types.js';
 import type { GroupHandles } from '../conversations/group-handles.js';
@@ -61,11 +62,15 @@ export class GroupMembers {
   }
 
   /** Writes the group into the partitions of people who are about to be added. Throws ACCOUNT_NOT_FOUND. */
-  async enter(accountIds: readonly string[], groupId: string): Promise<readonly Newcomer[]> {
+  async enter(
+    accountIds: readonly string[],
+    groupId: string,
+    usesReserve = false,
+  ): Promise<readonly Newcomer[]> {
     const newcomers: Newcomer[] = [];
     for (let at = 0; at < accountIds.length; at += width) {
       const part = accountIds.slice(at, at + width);
-      const entered = await Promise.all(part.map(async (id) => this.entries.enter(id, groupId)));
+      const entered = await Promise.all(part.map(async (id) => this.entries.enter(id, groupId, usesReserve)));
       for (const newcomer of entered) {
         if (!newcomer) throw new ChatError('ACCOUNT_NOT_FOUND');
         newcomers.push(newcomer);
@@ -82,8 +87,12 @@ export class GroupMembers {
     await this.entries.requireActive(newcomers);
   }
 
-  /** `invitation`: id of the invitation to use. */
-  async join(caller: Caller, groupId: string, invitation?: string): Promise<void> {
+  async join(
+    caller: Caller,
+    groupId: string,
+    options: Partial<Pick<Join, 'invitation' | 'usesReserve'>> = {},
+  ): Promise<void> {
+    const { invitation, usesReserve = false } = options;
     const { accountId } = caller;
     const { store } = this.context;
     await callerProfile(store, accountId);
@@ -96,8 +105,10 @@ export class GroupMembers {
     if (group.join !== 'open' && invitation === undefined) throw new ChatError('GROUP_NOT_FOUND');
     if (known?.state === 'banned') throw new ChatError('BANNED');
     if (invitation === undefined) requireWritable(group);
-    const newcomers = await this.enter([accountId], groupId);
-    await this.writers.group(groupId).request({ accountId, folded }, { type: 'join', newcomers, invitation });
+    const newcomers = await this.enter([accountId], groupId, usesReserve);
+    await this.writers
+      .group(groupId)
+      .request({ accountId, folded }, { type: 'join', newcomers, invitation, usesReserve });
   }
 
   async add(caller: Caller, request: AddMembersRequest): Promise<void> {

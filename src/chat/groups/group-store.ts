@@ -230,7 +230,7 @@ export class GroupStore {
     if (!target) throw new ChatError('TARGET_MISSING');
     if ('invitation' in target) {
       const invitation = invitations.parse(target.invitation);
-      await members.join(caller, invitation.groupId, invitation.id);
+      await members.join(caller, invitation.groupId, { invitation: invitation.id });
       return this.show(caller, invitation.groupId);
     }
     requireMember(caller);

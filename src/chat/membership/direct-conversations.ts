@@ -1,4 +1,5 @@
 import { isBot } from '../../model/bots.js';
+import { reserveShares } from '../store-access/reserve-shares.js';
 import type { ReadOptions } from '../../storage/kv/store.js';
 import { lruCache } from '../concurrency/lru-cache.js';
 import type { ChatContext } from '../context/chat-context.js';
@@ -185,6 +186,8 @@ export class DirectConversations {
             { key, revision: null },
           ],
           writes: [{ type: 'put', key, value }],
+          // The first message may be urgent.
+          reserve: reserveShares.page,
         });
       });
     return (await Promise.all(commits)).every(({ ok }) => ok);

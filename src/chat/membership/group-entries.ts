@@ -55,7 +55,7 @@ export class GroupEntries {
    * Writes the entry of a user who is about to join. Its turn is higher than that of the user's row in the
    * group. Returns undefined when the account is gone. Throws GROUPS_TOO_MANY.
    */
-  async enter(accountId: string, groupId: string): Promise<Newcomer | undefined> {
+  async enter(accountId: string, groupId: string, usesReserve = false): Promise<Newcomer | undefined> {
     const { store } = this;
     const place = tables.groupEntry.at(accountId, groupId);
     return transact(store, async (tx) => {
@@ -72,7 +72,7 @@ export class GroupEntries {
       const unreadFrom = entry.joined ? entry.unreadFrom : 0;
       tx.check(place, found);
       tx.put(place, { ...entry, ...endedMark(entry), unreadFrom, joined: true, turn });
-      if (isSystemGroup(groupId)) tx.useReserve();
+      if (usesReserve || isSystemGroup(groupId)) tx.useReserve();
       return { accountId, username, folded, turn, readSeq: entry.readSeq };
     });
   }

@@ -110,6 +110,7 @@ export class MessageChangeStore {
       mark,
       base,
       membersVersion: encrypted?.membersVersion,
+      usesReserve: request.usesReserve,
       ...mentions,
       ...(isBot(sender.folded) && (await this.holdOn(id, seq))),
     });

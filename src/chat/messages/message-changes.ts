@@ -10,6 +10,8 @@ export type EditRequest = MessageRequest & {
   readonly encrypted?: EncryptedText | undefined;
   readonly clientEditId: string;
   readonly base?: EditBase | undefined;
+  /** As in `SendRequest`. */
+  readonly usesReserve?: boolean;
 };
 
 export type PinnedMessage = { readonly message: Message; readonly pinnedBy: string };

@@ -178,6 +178,7 @@ export class MessageStore {
       replyTo,
       quietly,
       membersVersion: request.encrypted?.membersVersion,
+      usesReserve: request.usesReserve,
       ...content,
       ...place,
       ...urgency,

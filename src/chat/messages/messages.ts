@@ -40,6 +40,8 @@ export type SendRequest = {
   readonly title?: string;
   /** An urgent message's sender will report a recovery, so the message stays listed as unresolved until then. */
   readonly isFiring?: boolean;
+  /** It is stored in a full store too. Only for the message of an alert that has been accepted, which bounds their number. */
+  readonly usesReserve?: boolean;
   readonly limit?: TimeLimit;
   readonly turn?: SendTurn;
 };

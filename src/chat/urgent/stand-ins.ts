@@ -68,7 +68,7 @@ export async function findStandIns(
 }
 
 interface Membership {
-  join(caller: Caller, groupId: string): Promise<void>;
+  join(caller: Caller, groupId: string, options: { readonly usesReserve: boolean }): Promise<void>;
 }
 
 /** Puts people who are on call into a public channel, exactly as if they had joined it themselves (G11). */
@@ -87,7 +87,7 @@ export class StandIns {
 
   private async join(groupId: string, { accountId }: StandIn): Promise<boolean> {
     try {
-      await this.members.join({ accountId, sessionId: '' }, groupId);
+      await this.members.join({ accountId, sessionId: '' }, groupId, { usesReserve: true });
       return true;
     } catch (err) {
       this.context.logger.warn({ err, accountId, groupId }, 'a stand-in could not join a channel');

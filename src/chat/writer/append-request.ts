@@ -17,6 +17,7 @@ export type AppendRequest = Pick<Append, 'sender' | 'text' | 'clientMessageId' |
       | 'content'
       | 'membersVersion'
       | 'escalation'
+      | 'usesReserve'
       | 'teams'
       | 'unavailable'
     >
@@ -47,6 +48,7 @@ export function sendOperation(request: AppendRequest): SendOperation {
     content: request.content,
     membersVersion: request.membersVersion,
     escalation: request.escalation,
+    usesReserve: request.usesReserve,
     unavailable: request.unavailable,
   };
 }

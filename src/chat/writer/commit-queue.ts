@@ -1,7 +1,7 @@
 import type { AmendmentRule } from '../commits/messages/amendment.js';
 import { changesUrgent } from '../commits/messages/message-operations.js';
 import { SharedBarrier, outsideRequest, resetBarrier } from '../../storage/kv/read-barrier.js';
-import { StoreError } from '../../storage/kv/store-error.js';
+import { StoreError, isOutOfSpace } from '../../storage/kv/store-error.js';
 import type { Check } from '../../storage/kv/store.js';
 import { fitsInCommit } from '../../storage/kv/validate.js';
 import type { LogState } from '../commits/messages/log-commit-builder.js';
@@ -11,6 +11,7 @@ import { nothingReferenced, readReferenced } from '../commits/messages/reference
 import type { ChatContext } from '../context/chat-context.js';
 import { ChatError } from '../errors/chat-error.js';
 import { UnreadablePack } from '../errors/unreadable-pack.js';
+import { reserveShares } from '../store-access/reserve-shares.js';
 import { firstState, nextState, stepWithoutCommit } from './batch-state.js';
 import { recognised } from './cached-log.js';
 import type { CachedLog } from './cached-log.js';
@@ -39,7 +40,11 @@ export class CommitTooLarge extends ChatError {
 }
 
 /** What all operations in a queue have. */
-export type Queued = { readonly type: string; readonly reject: (error: unknown) => void };
+export type Queued = {
+  readonly type: string;
+  readonly usesReserve?: boolean | undefined;
+  readonly reject: (error: unknown) => void;
+};
 
 /**
  * `operations`: those without an outcome yet. `unknown`: the error of a commit that may have applied them. It turns
@@ -136,14 +141,22 @@ export class CommitQueue<State extends LogState, Operation extends Queued> {
     }
     if (error instanceof UnreadablePack) return this.writeUrgentAlone(batch, error);
     this.log.clear();
-    const full = error instanceof StoreError && error.code === 'OUT_OF_SPACE';
-    const freeing = full ? batch.filter((operation) => this.kind.frees(operation)) : [];
-    // On a full disk, continue with the deletions alone.
-    const goesOn = freeing.length > 0 && freeing.length < batch.length;
-    for (const operation of batch) {
-      if (!goesOn || !freeing.includes(operation)) this.fail(operation, error);
+    // In a full store, continue with the operations that may use more of the reserve.
+    const refused = isOutOfSpace(error) ? this.reserveShare(batch) : 1;
+    const rest = batch.filter((operation) => this.reserveShare([operation]) > refused);
+    for (const operation of batch) if (!rest.includes(operation)) this.fail(operation, error);
+    if (rest.length > 0) await this.writeOrReject(rest);
+  }
+
+  /** The share of a full store's reserve that all of these operations may use. */
+  private reserveShare(operations: readonly Operation[]): number {
+    let least = 1;
+    for (const operation of operations) {
+      if (operation.usesReserve || this.kind.frees(operation)) continue;
+      if (!isUrgent(operation)) return 0;
+      least = reserveShares.page;
     }
-    if (goesOn) await this.writeOrReject(freeing);
+    return least;
   }
 
   /**
@@ -214,7 +227,7 @@ export class CommitQueue<State extends LogState, Operation extends Queued> {
       });
       for (const operation of batch.operations) draft.add(operation);
       // A full disk must not turn a repetition into a refusal, only because the epoch has to be stored.
-      const reserve = !draft.changed || batch.operations.every((operation) => kind.frees(operation));
+      const reserve = !draft.changed || this.reserveShare(batch.operations);
       draft.raiseEpoch(log.epoch);
       if (!draft.changed) {
         const usesMessages = named !== nothingReferenced;

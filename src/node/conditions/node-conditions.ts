@@ -23,6 +23,14 @@ export function nodeConditions(status: Status): Condition[] {
     .map((problem) => ({ nodeId: status.id, ...problem }));
 }
 
+/** All nodes fill up together, so it names none. */
+export const pagesRefused: Condition = {
+  ...{ id: 'PAGES_REFUSED', severity: 'critical', nodeId: '' },
+  message:
+    'Storage is full, and new alerts or urgent messages are being rejected because the space reserved for them is running out.',
+  remedy: 'Free up space now, and stop any tool that is flooding alerts (docs/admin/storage.md#space).',
+};
+
 function diskProblems({ fault, role, space, diskFreeBytes = 0n }: Status, name: string): Problem[] {
   const problems: Problem[] = [];
   // 0 means unknown.
@@ -38,7 +46,7 @@ function diskProblems({ fault, role, space, diskFreeBytes = 0n }: Status, name: 
   if (stopsMessages || bytes < free.full)
     problems.push({
       ...{ id: 'DISK_FULL', severity: 'critical', remedy: makeRoom },
-      message: `The disk on ${name} is full, so ${name} cannot store new ${stopsMessages ? 'messages or ' : ''}files.`,
+      message: `The disk on ${name} is full, so ${name} cannot store new ${stopsMessages ? 'chat messages or ' : ''}files.`,
     });
   if (stopsMessages || bytes < free.low)
     problems.push({

@@ -218,7 +218,7 @@ function data({ members }: ClusterView): Condition[] {
   if (isFull)
     conditions.push({
       ...{ id: 'DATABASE_FULL', severity: 'critical', nodeId: '', remedy },
-      message: 'The database is full, so new messages and accounts are rejected.',
+      message: 'The database is full, so chat messages and new accounts are rejected.',
     });
   if (isFull || members.some(({ status }) => status?.space === SpaceLevel.LOW))
     conditions.push({

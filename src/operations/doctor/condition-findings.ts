@@ -22,7 +22,7 @@ const idsByCheck: Readonly<Record<string, readonly string[]>> = {
   certificates: ['CERTIFICATE_EXPIRED', 'CERTIFICATE_EXPIRING', 'ACME_NOT_ISSUED', 'ACME_NOT_RENEWED'],
   clocks: ['CLOCK_OFF', 'CLOCK_JUMPED', 'CLOCK_UNCONFIRMED'],
   tzdata: ['TIME_ZONE_DATA_DIFFERS'],
-  disk: ['DISK_FULL', 'DISK_LOW', 'DISK_FAILING', 'DATABASE_FULL', 'DATABASE_LOW'],
+  disk: ['DISK_FULL', 'DISK_LOW', 'DISK_FAILING', 'DATABASE_FULL', 'DATABASE_LOW', 'PAGES_REFUSED'],
   copies: ['COPIES_MISSING'],
   settings: ['SETTING_DIFFERS', 'DNS_PARTLY_ON'],
   backup: [

@@ -27,7 +27,7 @@ const figures: readonly Figure<NodeStatus>[] = [
   },
   {
     name: 'holdfast_store_space_level',
-    help: 'Free space in the database: 0 means enough, 1 means less than 30%, and 2 means full (only deletions are accepted)',
+    help: 'Free space in the database: 0 means enough, 1 means less than 30%, and 2 means full (only deletions and pages are accepted)',
     of: ({ space }) => Math.max(0, (space ?? 0) - SpaceLevel.OK),
   },
   {

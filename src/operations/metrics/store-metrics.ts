@@ -2,13 +2,14 @@ import { Counter, Gauge, Histogram } from 'prom-client';
 import type { Registry } from 'prom-client';
 import type { WriterOptions } from '../../chat/writer/forwarding/remote-writer.js';
 import { mapChanges } from '../../storage/kv/map-changes.js';
-import { StoreError } from '../../storage/kv/store-error.js';
+import { StoreError, isOutOfSpace } from '../../storage/kv/store-error.js';
 import type { ChangeBatch, Commit, CommitResult, Store } from '../../storage/kv/store.js';
 
 /** Maximum of own commits that are tracked until the feed delivers them. */
 const maxAwaited = 10_000;
 /** Milliseconds for which a failed commit counts, unless a later one succeeds. */
 const failureMemory = 60_000;
+const refusedPageMemory = 10 * 60_000;
 const failureCodes: readonly string[] = ['UNAVAILABLE', 'UNKNOWN_OUTCOME', 'OUT_OF_SPACE'];
 const seconds = [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5];
 const forwardedOutcomes = {
@@ -61,6 +62,7 @@ export class StoreMetrics {
   /** The last revision that the feed has delivered. */
   private seen = 0;
   private failureTime = -Infinity;
+  private refusedPageTime = -Infinity;
   /** Own commits that the feed has not delivered yet, oldest first. */
   private readonly awaited: { readonly revision: number; readonly since: number }[] = [];
 
@@ -84,6 +86,11 @@ export class StoreMetrics {
   /** Whether this node's last commit has failed because of the store, within the last minute. */
   get areWritesFailing(): boolean {
     return performance.now() - this.failureTime < failureMemory;
+  }
+
+  /** Whether a full store has refused a new page on this node within the last ten minutes. */
+  get arePagesRefused(): boolean {
+    return performance.now() - this.refusedPageTime < refusedPageMemory;
   }
 
   addTo(registry: Registry): void {
@@ -132,7 +139,10 @@ export class StoreMetrics {
     };
   }
 
-  private async commit({ writes, canWait }: Commit, act: () => Promise<CommitResult>): Promise<CommitResult> {
+  private async commit(
+    { writes, canWait, reserve }: Commit,
+    act: () => Promise<CommitResult>,
+  ): Promise<CommitResult> {
     const began = performance.now();
     this.waiting += 1;
     try {
@@ -145,6 +155,9 @@ export class StoreMetrics {
     } catch (error) {
       if (error instanceof StoreError && failureCodes.includes(error.code))
         this.failureTime = performance.now();
+      // Only new pages are limited to a share of the reserve.
+      if (isOutOfSpace(error) && Number(reserve) > 0 && Number(reserve) < 1)
+        this.refusedPageTime = performance.now();
       const unknown = error instanceof StoreError && error.code === 'UNKNOWN_OUTCOME';
       this.commits.inc({ outcome: unknown ? 'unknown' : 'error' });
       throw error;

@@ -1018,7 +1018,7 @@ export enum SpaceLevel {
   LOW = 2,
 
   /**
-   * Sending fails with STORE_FULL. Reading and deleting still work.
+   * Sending fails with STORE_FULL. Reading and deleting still work, and so does paging, within a limit.
    *
    * @generated from enum value: SPACE_LEVEL_FULL = 3;
    */

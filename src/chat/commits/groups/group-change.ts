@@ -18,7 +18,7 @@ export type Change<T> = {
   readonly names: readonly string[];
   /** Approximate number of writes in the commit. Default: 6. */
   readonly weight?: number;
-  /** Whether the change may use the disk space that is reserved for deletions. Default: false. */
+  /** Whether the change may use a full store's whole reserve. Default: false. */
   readonly frees?: boolean;
   /** The threads that `apply` needs. Their `people` are those of `names` by default. */
   readonly threads?: readonly ThreadNeed[];

@@ -62,7 +62,7 @@ export type GroupChange = {
   readonly names: readonly string[];
   /** Approximate number of writes in the commit. */
   readonly weight: number;
-  /** Whether the change may use the disk space that is reserved for deletions. */
+  /** Whether the change may use a full store's whole reserve. */
   readonly frees: boolean;
   /** The threads that `apply` needs. */
   readonly threads?: readonly ThreadNeed[] | undefined;

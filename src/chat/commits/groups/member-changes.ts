@@ -26,17 +26,22 @@ import type { UsedInvitation } from './invitation-use.js';
 
 export type GroupSource = { readonly store: Store; readonly people: GroupPeople; readonly groupId: string };
 
-/** `invitation`: id of the invitation to use. */
-export type Join = { readonly newcomers: readonly Newcomer[]; readonly invitation: string | undefined };
+/** `invitation`: id of the invitation to use. `usesReserve`: a page waits for this person, also in a full store. */
+export type Join = {
+  readonly newcomers: readonly Newcomer[];
+  readonly invitation: string | undefined;
+  readonly usesReserve?: boolean;
+};
 
 export function joining(
   { store, people, groupId }: GroupSource,
   { accountId, folded }: Writer,
-  { newcomers, invitation }: Join,
+  { newcomers, invitation, usesReserve = false }: Join,
 ): Change<void> {
   let used: UsedInvitation | undefined;
   return {
     names: [folded],
+    frees: usesReserve,
     prepare: async (state) => {
       await new GroupEntries(store).requireActive(newcomers);
       if (invitation !== undefined) used = await readInvitation(store, people, groupId, invitation, state);

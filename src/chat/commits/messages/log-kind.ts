@@ -39,6 +39,6 @@ export interface LogKind<
   answersByCurrentState(state: State | undefined): boolean;
   /** Approximate number of writes and bytes that an operation adds to a commit. */
   weigh(operation: Operation): { readonly operations: number; readonly bytes: number };
-  /** Whether the operation may use the disk space that is reserved for deletions. */
+  /** Whether the operation may use a full store's whole reserve. */
   frees(operation: Operation): boolean;
 }

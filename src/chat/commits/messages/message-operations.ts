@@ -98,6 +98,8 @@ export type Append = {
   readonly membersVersion?: number | undefined;
   /** Set for an urgent message. */
   readonly escalation?: NewEscalation | undefined;
+  /** As in `SendRequest`. A full 0.6.0 writer ignores this and declines, and the node that has forwarded it then commits it. */
+  readonly usesReserve?: boolean | undefined;
   /**
    * Set if there is nothing to forward any more, or the urgency is refused. The message is then only compared
    * with earlier copies, not stored.
@@ -146,6 +148,7 @@ export type Edit = {
   readonly base: EditBase | undefined;
   /** As in `Append`. */
   readonly membersVersion?: number | undefined;
+  readonly usesReserve?: boolean | undefined;
   /** A legal hold covers the bot's message, so every text is kept. 'limited': the schema permits only `maxEdits` of them. */
   readonly hold?: 'limited' | 'unlimited' | undefined;
   /** In a group: as in `Append`. */

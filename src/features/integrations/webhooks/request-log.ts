@@ -10,6 +10,7 @@ import { deleteIfUnchanged } from '../../../chat/store-access/transaction.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { RowOf } from '../../../chat/tables/table.js';
 import type { AlertFields, AlertLabel } from '../../../model/content/integrations.js';
+import { isOutOfSpace } from '../../../storage/kv/store-error.js';
 import { integrationTables } from './tables.js';
 import type { RequestRecord, RequestSlot } from './tables.js';
 import { hashOf } from '../../paging/alerts/alert-record.js';
@@ -63,7 +64,9 @@ export class RequestLog {
       if (await hasSchema(this.core.context.store, requests.sinceSchema))
         await this.put(bot, keyScope, format, slots);
     } catch (err) {
-      this.core.context.logger.info({ err }, 'could not record a request to an integration');
+      // The log may be on the disk that is full.
+      if (!isOutOfSpace(err))
+        this.core.context.logger.info({ err }, 'could not record a request to an integration');
     }
   }
 

@@ -267,6 +267,7 @@ export class Webhooks {
       await tryTransact(this.parts.context.store, (tx) => {
         tx.check(bot, bot);
         tx.put(bot, { ...bot.record, resolves: true });
+        tx.useReserve();
       });
     }
     return { caller, groupId, isWithoutRecoveries: !resolves };

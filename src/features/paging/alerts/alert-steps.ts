@@ -79,6 +79,7 @@ export class AlertSteps {
         ...words,
         knownSeq,
         threadSeq,
+        usesReserve: true,
         ...instead,
       };
       if (urgentAction !== 'ring') return { seq: (await messages.send(caller, request)).seq };
@@ -125,6 +126,7 @@ export class AlertSteps {
         seq,
         text,
         clientEditId,
+        usesReserve: true,
       });
       return true;
     } catch (error) {

@@ -1,7 +1,6 @@
 // The record and its message are in different partitions. So an event first stores what `decide` has made of it, and
 // `AlertSteps` then makes the chat match. A node that finds an unfinished step finishes it first, and so does `AlertTimers`.
 
-import { systemAccountId } from '../../../chat/context/system-ids.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { unlessUnreadable } from '../../../chat/errors/unreadable-pack.js';
 import { callerProfile, transactAs } from '../../../chat/people/account-lookup.js';
@@ -12,16 +11,18 @@ import { tryTransact } from '../../../chat/store-access/transaction.js';
 import type { RefOf } from '../../../chat/tables/table.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { UrgentState } from '../../../model/content/urgent.js';
+import { isOutOfSpace } from '../../../storage/kv/store-error.js';
 import { never } from '../../integrations/bots/accounts/bot-tokens.js';
 import type { Report } from './alert-event.js';
 import { unmarked } from './alert-notes.js';
 import { AlertPages } from './alert-pages.js';
 import { blankAlert, hashOf, inOlderForm, isUnfinished } from './alert-record.js';
 import type { AlertRecord } from './alert-record.js';
+import { AlertRoom } from './alert-room.js';
 import type { AlertSender } from './alert-sender.js';
 import { AlertSteps } from './alert-steps.js';
 import type { StepDependencies } from './alert-steps.js';
-import { afterDoubtfulRecovery, afterTime, decide, release } from './decide.js';
+import { afterDoubtfulRecovery, afterTime, decide, recoveryWithoutText, release } from './decide.js';
 import type { Facts } from './decide.js';
 import { findAlert } from './find-alert.js';
 import type { FoundAlert } from './find-alert.js';
@@ -54,11 +55,13 @@ export class Alerts {
   readonly pages: AlertPages;
   private readonly held: HeldAlerts;
   private readonly steps: AlertSteps;
+  private readonly room: AlertRoom;
   private readonly queue = new SenderQueue();
 
   constructor(private readonly parts: Dependencies) {
     this.pages = new AlertPages(parts);
     this.held = new HeldAlerts(parts, this.pages);
+    this.room = new AlertRoom(parts.context.elapsed);
     this.steps = new AlertSteps(parts, this.pages, this.held);
   }
 
@@ -143,7 +146,13 @@ export class Alerts {
     if (done && now() - done.time <= requestLifetime) return done.seq;
     const seq = await work();
     const record = { ...blankAlert, seq, time: isPermanent ? never : now() };
-    await transactAs(store, caller.accountId, (tx) => tx.put(place, record));
+    await transactAs(store, caller.accountId, (tx) => {
+      tx.put(place, record);
+      tx.useReserve(this.room.shareOf(caller.accountId));
+    }).catch((error: unknown) => {
+      // The work is done, and an error would cause the very repetition that the row guards against.
+      if (!isOutOfSpace(error)) throw error;
+    });
     return seq;
   }
 
@@ -167,11 +176,30 @@ export class Alerts {
   /** Stores a step, and carries it out. Undefined if another step has come first. */
   private async take(
     sender: AlertSender,
-    { row, free }: FoundAlert,
+    found: FoundAlert,
     after: AlertRecord,
   ): Promise<number | undefined> {
+    const botId = sender.caller.accountId;
+    const before = found.row?.record;
+    // A full store can refuse a step only here. Once it is stored, it is carried out with the whole reserve.
+    const share = this.room.shareForStep(botId, before, after);
+    const row = await this.storeStep(sender, found, after, share).catch(async (error: unknown) => {
+      const bare = isOutOfSpace(error) && share > 0 && before && recoveryWithoutText(before, after);
+      if (!bare) throw error;
+      return this.storeStep(sender, found, bare, 1);
+    });
+    if (!row) return undefined;
+    if (share > 0) this.room.count(botId);
+    return this.steps.finish(sender, row);
+  }
+
+  private async storeStep(
+    { caller, groupId }: AlertSender,
+    { row, free }: FoundAlert,
+    after: AlertRecord,
+    reserveShare: number,
+  ): Promise<AlertRow | undefined> {
     const { store } = this.parts.context;
-    const { caller, groupId } = sender;
     const { access, rows } = await this.parts.accesses.read(caller, groupId, [tables.group.at(groupId)]);
     // The step would wait until the channel is reopened, and then page for an alert that may have recovered.
     if (rows[0]) requireWritable(rows[0].record);
@@ -179,16 +207,13 @@ export class Alerts {
     const whole = { ...after, groupId, knownSeq };
     const record = (await hasSchema(store, tables.firing.sinceSchema)) ? whole : inOlderForm(whole);
     const place = row ?? free;
-    // A full store must not keep an alert that it has accepted from paging.
-    const isRelease = row !== undefined && record.urgentAction === 'ring';
     const result = await tryTransact(store, async (tx) => {
       tx.check(tables.profile.at(caller.accountId), await callerProfile(store, caller.accountId));
       tx.check(place, row);
       tx.put(place, record);
-      if (caller.accountId === systemAccountId || isRelease) tx.useReserve();
+      tx.useReserve(reserveShare);
     });
-    if (!result.ok) return undefined;
-    return this.steps.finish(sender, place.table.row({ ...place.with(record), revision: result.revision }));
+    return result.ok ? place.table.row({ ...place.with(record), revision: result.revision }) : undefined;
   }
 
   private async factsOf(

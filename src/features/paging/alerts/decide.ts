@@ -72,6 +72,13 @@ export function afterDoubtfulRecovery(before: AlertRecord | undefined): AlertRec
   return before?.urgentCount ? { ...before, ...unannounced, isUnpaged: true } : undefined;
 }
 
+/** For a store without room for the step: ends the page, and leaves the message as it is. Undefined unless the alert recovers. */
+export function recoveryWithoutText(before: AlertRecord, after: AlertRecord): AlertRecord | undefined {
+  const recovers =
+    (after.resolved && !before.resolved) || (after.urgentAction === 'resolve' && before.urgentCount > 0);
+  return recovers ? { ...after, seq: before.seq, hash: before.hash, text: '', reply: '' } : undefined;
+}
+
 /** Pages for an alert that a maintenance window or a rule has held back. */
 export function release(before: AlertRecord, cause: 'maintenance' | 'wait', facts: Facts): AlertRecord {
   const words =

@@ -84,6 +84,7 @@ export class StormPages {
       clientMessageId: `storm:${audience}:${knownSeq}`,
       knownSeq,
       replyTo: first && !first.threadSeq ? first.seq : 0,
+      usesReserve: true,
     };
     const page = async (to: readonly string[]): Promise<Message> =>
       messages.send(bot, { ...request, isFiring: true, content: { type: 'urgent', mode: 'any', to } });
@@ -140,7 +141,8 @@ export class StormPages {
     else if (!isChanged || !isDue) return undefined;
     const edit = { text: pageText(counts), clientEditId: `storm:${counts.lastSeq}:${storm.revision}` };
     // An acknowledgement covers only the alerts that the page had counted.
-    if (stateOf(await changes.edit(bot, { ...target, ...edit })) === 'open') await this.save(storm, counts);
+    if (stateOf(await changes.edit(bot, { ...target, ...edit, usesReserve: true })) === 'open')
+      await this.save(storm, counts);
     return undefined;
   }
 

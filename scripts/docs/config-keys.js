@@ -218,7 +218,7 @@ export const configKeys = {
     from: 'sender address. Bounces go to this address, and Holdfast does not read them',
     after_hours: 'hours until a person is considered away, up to 720',
     digests_per_minute: [
-      'maximum rate of emails about unread messages. The default suits Exchange Online',
+      'emails a minute before unread-message emails and invitations wait. The default suits Exchange Online',
       '`25`',
     ],
     page: [

@@ -35,13 +35,12 @@ async function start(count: number) {
   let time = 0;
   const service: MailService = new SmtpMail(server.settings);
   const since = vi.fn().mockResolvedValue({ listed: [{ name: 'ben', isGroup: false, count: 1 }], others: 0 });
+  const context = { store, now: () => time, elapsed: () => time, logger: silentLogger };
+  const mailer = new Mailer(context, { mail: { service, pages: () => [], patience: 1 } });
   const duty = new MailJob({
-    context: { store, now: () => time, elapsed: () => time, logger: silentLogger },
+    context,
     ...{
-      mailer: new Mailer(
-        { store, logger: silentLogger },
-        { mail: { service, pages: () => [], patience: 1 } },
-      ),
+      mailer,
       digests: { since },
       isMyTurn: () => true,
       isInUse: () => false,
@@ -49,8 +48,10 @@ async function start(count: number) {
     },
   } as unknown as MailJobDependencies);
   /** Returns the number of emails so far. */
-  const nextMinute = async (): Promise<number> => {
+  const nextMinute = async (pages = 0): Promise<number> => {
     time += 60_000;
+    for (let i = 0; i < pages; i += 1)
+      await mailer.send({ to: 'ann@example.org', id: `${time}.${i}`, subject: 'Fire', text: 'Fire' });
     await duty.round();
     return server.letters.length;
   };
@@ -61,6 +62,11 @@ it('leaves a connection and five emails a minute for codes', async () => {
   const { server, nextMinute } = await start(28);
   expect([await nextMinute(), await nextMinute()]).toEqual([25, 28]);
   expect(server.maxConcurrent).toBeLessThan(3);
+});
+
+it('counts all other emails against the same minute, and holds none of them back', async () => {
+  const { nextMinute } = await start(8);
+  expect([await nextMinute(26), await nextMinute(21), await nextMinute()]).toEqual([26, 51, 55]);
 });
 
 it.each([

@@ -38,8 +38,6 @@ const interval = 5_000;
 const linkDays = 7;
 /** Milliseconds after which an attempt without a result is repeated. */
 const attemptTimeout = 5 * minute;
-/** Exchange Online takes 30 a minute. */
-const defaultPerMinute = 25;
 const maxSecrets = 10;
 const maxFailureLength = 300;
 /** Milliseconds for which an accepted invitation is kept, and an unanswered one to someone without an account. */
@@ -54,8 +52,8 @@ type Dependencies = Pick<Core, 'context' | 'isMyTurn' | 'service' | 'settings'> 
 export class InvitationSender {
   readonly job: SingletonJob;
   readonly pruning: SingletonJob;
-  /** When the current minute began, and how many more attempts it allows. */
-  private window = { start: -Infinity, left: 0 };
+  /** Until when a mail server that is down is left alone, by the monotonic clock. */
+  private pauseEnd = -Infinity;
 
   constructor(private readonly parts: Dependencies) {
     const onError = (err: unknown) =>
@@ -104,13 +102,8 @@ export class InvitationSender {
     const row = await readRow(context.store, invitee.at(id));
     if (row?.record.dueTime !== dueTime) await deleteIfUnchanged(context.store, due);
     else if (row.record.state === 'accepted') await verifyAddress(context, id);
-    else {
-      const now = context.now();
-      if (Math.abs(now - this.window.start) >= minute)
-        this.window = { start: now, left: mailer.digestsPerMinute ?? defaultPerMinute };
-      if (this.window.left <= 0) return false;
-      await this.attempt(row);
-    }
+    else if (mailer.isReserveOnly || context.elapsed() < this.pauseEnd) return false;
+    else await this.attempt(row);
     return true;
   }
 
@@ -137,7 +130,6 @@ export class InvitationSender {
       ...{ attempts: record.attempts + 1, expireTime: now() + days * day, dueTime: now() + attemptTimeout },
     });
     if (!hasBegun) return;
-    this.window.left -= 1;
     const link = mailer.link(`invitation/${addressHash(record.address)}.${code}`);
     const who = { name: account?.displayName ?? record.name, username: account?.username ?? '' };
     const outcome: MailOutcome =
@@ -174,7 +166,7 @@ export class InvitationSender {
       },
     });
     // The other emails would fail in the same way.
-    if (result === 'down' && state === 'queued') this.window.left = 0;
+    if (result === 'down' && state === 'queued') this.pauseEnd = this.parts.context.elapsed() + minute;
   }
 
   /** Returns false if the row has changed. */

@@ -31,9 +31,8 @@ const serverPauses = { first: minute / 2, longest: 60 * minute };
 /** Milliseconds between attempts while the store does not answer. */
 const storePause = 1_000;
 const together = 200;
-/** Exchange Online takes 3 emails at once and 30 a minute. The rest is left for codes, which any node sends. */
+/** Exchange Online takes 3 emails at once. One is left for codes, which any node sends. */
 const atOnce = 2;
-const defaultPerRound = 25;
 
 export type MailJobDependencies = Pick<Core, 'context' | 'isMyTurn'> &
   Pick<MailOptions, 'patience' | 'interval'> & {
@@ -56,7 +55,7 @@ export class MailJob {
   private readonly looked = new Map<string, number>();
   /** Number of rounds in a row in which the mail server took no letters, and until when it is left alone. */
   private server = { failures: 0, until: 0 };
-  private thisRound = { attempts: 0, hasFailed: false };
+  private hasRoundFailed = false;
   private readonly job: SingletonJob;
 
   constructor(private readonly parts: MailJobDependencies) {
@@ -86,7 +85,7 @@ export class MailJob {
   /** Looks at everybody with an address. */
   async round(): Promise<void> {
     const { store } = this.parts.context;
-    this.thisRound = { attempts: 0, hasFailed: false };
+    this.hasRoundFailed = false;
     for await (const boxes of readRowPages(store, mailTables.box.range(), together)) {
       if (await importUnfinished(store)) return;
       for (let at = 0; at < boxes.length; at += atOnce) {
@@ -150,7 +149,6 @@ export class MailJob {
       this.looked.delete(accountId);
       return;
     }
-    this.thisRound.attempts += 1;
     const pages = mailer.pages();
     const [page] = pages;
     const letter = digestEmail(
@@ -235,8 +233,8 @@ export class MailJob {
       this.server = { failures: 0, until: 0 };
       return;
     }
-    if (this.thisRound.hasFailed) return;
-    this.thisRound.hasFailed = true;
+    if (this.hasRoundFailed) return;
+    this.hasRoundFailed = true;
     const { failures } = this.server;
     const pause = backOffDelay(failures, serverPauses);
     this.server = { failures: failures + 1, until: elapsed() + pause };
@@ -264,7 +262,6 @@ export class MailJob {
   }
 
   private get isRoundSpent(): boolean {
-    const { attempts, hasFailed } = this.thisRound;
-    return hasFailed || attempts >= (this.parts.mailer.digestsPerMinute ?? defaultPerRound);
+    return this.hasRoundFailed || this.parts.mailer.isReserveOnly;
   }
 }

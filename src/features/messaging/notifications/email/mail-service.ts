@@ -52,7 +52,7 @@ export type MailOutcome = {
 
 /** Hands letters over to a mail server. */
 export interface MailService {
-  /** Maximum number of emails about unread messages in a minute. Default: 25. */
+  /** After so many emails in a minute, invitations and emails about unread messages wait. Default: 25. */
   readonly digestsPerMinute?: number | undefined;
   /**
    * `onReady`: called when the server has accepted the address and waits for the text. If it rejects, nothing is sent,

@@ -5,12 +5,15 @@ import { RowFollower } from '../../../../chat/tasks/row-follower.js';
 import type { Background } from '../../../../chat/tasks/background.js';
 import { loginOf } from '../../../../model/content/mail-server.js';
 import type { MailServer } from '../../../../model/content/mail-server.js';
+import { minute } from '../../../../platform/time/durations.js';
 import type { Email, MailLogin, MailOptions, MailOutcome, MailService } from './mail-service.js';
 import { mailTables } from './mail-tables.js';
 import type { MailSecretRecord } from './mail-tables.js';
 import { mailReasons } from './reasons.js';
 
 const places = [mailTables.server.at(), mailTables.serverPassword.at()] as const;
+/** Exchange Online takes 30 emails a minute. The rest is the reserve. */
+const defaultPerMinute = 25;
 
 export type MailerOptions = {
   /** The mail server of the configuration file, which wins over the stored one. Default: none. */
@@ -40,9 +43,11 @@ export class Mailer implements MailService, Background {
   readonly ignoresMessages = true;
   private stored: Stored | undefined;
   private readonly follower: RowFollower<Rows>;
+  /** Of the last minute's emails, by the monotonic clock. */
+  private sendTimes: number[] = [];
 
   constructor(
-    context: Pick<ChatContext, 'store' | 'logger' | 'jobObserver'>,
+    private readonly context: Pick<ChatContext, 'store' | 'logger' | 'jobObserver' | 'elapsed'>,
     private readonly options: MailerOptions,
   ) {
     const read = async () => {
@@ -76,8 +81,9 @@ export class Mailer implements MailService, Background {
     return this.stored?.service && this.stored.login;
   }
 
-  get digestsPerMinute(): number | undefined {
-    return this.options.mail?.service.digestsPerMinute;
+  /** Invitations and emails about unread messages wait while this is true. All other emails count too, but never wait. */
+  get isReserveOnly(): boolean {
+    return this.recentSends().length >= (this.options.mail?.service.digestsPerMinute ?? defaultPerMinute);
   }
 
   async start(): Promise<void> {
@@ -116,6 +122,7 @@ export class Mailer implements MailService, Background {
   /** Never throws. Without a mail server, the result is 'down'. */
   async send(email: Email, onReady?: () => Promise<void>): Promise<MailOutcome> {
     const service = this.options.mail?.service ?? this.stored?.service;
+    this.recentSends().push(this.context.elapsed());
     if (service) return service.send(email, onReady);
     return this.stored
       ? { result: 'down', answer: "the mail server's password is missing", problem: 'login' }
@@ -126,6 +133,12 @@ export class Mailer implements MailService, Background {
     this.follower.close();
     this.options.mail?.service.close();
     this.stored?.service?.close();
+  }
+
+  private recentSends(): number[] {
+    const now = this.context.elapsed();
+    this.sendTimes = this.sendTimes.filter((time) => now - time < minute);
+    return this.sendTimes;
   }
 
   private use({ server, secret }: Rows): void {

@@ -938,6 +938,7 @@ export type MessageArguments = {
   'notice.contact-broken': { count: number };
   'contact.code': { code: string };
   'contact.others': { count: number };
+  'contact.combined': { count: number };
   'contact.reply': { code: string };
   'contact.alertFrom': { name: string };
 };

@@ -2,6 +2,7 @@ import type { Scenario } from './stage/stage.js';
 import { accountStories } from './stories/accounts.js';
 import { adminStories } from './stories/admin.js';
 import { botStories } from './stories/bots.js';
+import { budgetStories } from './stories/budget.js';
 import { channelStories } from './stories/channels.js';
 import { credentialStories } from './stories/credentials.js';
 import { eventQueueStory } from './stories/event-queue.js';
@@ -31,6 +32,7 @@ export const stories: readonly Scenario[] = [
   ...accountStories,
   ...adminStories,
   ...botStories,
+  ...budgetStories,
   ...channelStories,
   ...credentialStories,
   eventQueueStory,

@@ -36,6 +36,8 @@ export class MockProviders {
   readonly repeating = new Map<string, OutgoingPage>();
   readonly emails: Email[] = [];
   readonly hookRequests: HookHttpRequest[] = [];
+  /** Each page and each cleared notification uses it. Default: unlimited. */
+  ntfyQuota: { left: number; readonly most: number } | undefined;
   script: Script = () => undefined;
 
   constructor(private readonly cluster: SimulatedCluster) {}
@@ -77,9 +79,16 @@ export class MockProviders {
       ...(use && { use }),
       callsBack: () => true,
       state: () => Promise.resolve({ status: 'pending' }),
-      cancel: async (_, wanted) => cancel((reference) => reference === wanted),
+      quota: async (kind) => {
+        if (kind !== 'ntfy' || !this.ntfyQuota) return undefined;
+        return (await this.request('quota of ntfy', () => undefined)) === 'accepted'
+          ? { ...this.ntfyQuota }
+          : undefined;
+      },
+      cancel: async (kind, wanted) => this.takeQuota(kind) && cancel((reference) => reference === wanted),
       cancelRepeats: async (tag) => cancel((_, page) => page.tag === tag),
       send: async (page) => {
+        if (!this.takeQuota(page.kind)) return { status: 'temporary', cause: 'quota', isThrottled: true };
         let reference = '';
         const fate = await this.request(
           `${page.kind} ${page.purpose} to ${page.address}`,
@@ -91,9 +100,20 @@ export class MockProviders {
           [page.kind, page],
         );
         if (fate === 'accepted') return { status: fate, reference };
-        return { status: 'temporary', cause: fate, ...(fate === 'throttled' && { retryAfter }) };
+        return {
+          status: 'temporary',
+          cause: fate,
+          ...(fate === 'throttled' && { retryAfter, isThrottled: true }),
+        };
       },
     };
+  }
+
+  private takeQuota(method: DeliveryMethod): boolean {
+    if (method !== 'ntfy' || !this.ntfyQuota) return true;
+    if (this.ntfyQuota.left === 0) return false;
+    this.ntfyQuota.left -= 1;
+    return true;
   }
 
   private mail(): MailService {

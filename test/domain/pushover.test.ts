@@ -66,6 +66,12 @@ it('tells whose fault a failure is', async () => {
   expect(await send('pushover', user)).toMatchObject({ status: 'misconfigured' });
 });
 
+it("reads the month's quota", async () => {
+  const { pushover, paging } = await start();
+  pushover.remaining = 7;
+  expect(await paging.quota('pushover', never)).toEqual({ left: 7, most: 10_000 });
+});
+
 it('waits 5 seconds after a failure of Pushover', async () => {
   const { pushover, user, send } = await start();
   pushover.trouble = { status: 500 };

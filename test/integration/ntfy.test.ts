@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { Ntfy } from '../../src/adapters/phones/ntfy.js';
 import { ntfyReference } from '../../src/features/paging/contact-methods/paging-providers.js';
 import { checkPaging } from '../../src/operations/doctor/checks/paging.js';
 import { startNtfy } from '../testkit/external/ntfy.js';
@@ -84,31 +83,23 @@ it('takes the rate limit for a temporary failure', async () => {
   });
   const { send } = await pagingNode({ ntfy: settings });
   await send('ntfy', 'ann');
-  expect(await send('ntfy', 'ann')).toEqual({ status: 'temporary', cause: 'the rate limit was reached' });
+  expect(await send('ntfy', 'ann')).toEqual({
+    status: 'temporary',
+    cause: 'the rate limit was reached',
+    isThrottled: true,
+  });
 });
 
-it.each([
-  ['its requests', { 'visitor-request-limit-burst': 60 }, 29],
-  ["a day's messages", { 'visitor-message-daily-limit': 20 }, 9],
-])('leaves half of %s to pages when it clears notifications', async (_, limits, cleared) => {
-  const limited = await startNtfy(limits);
-  const provider = new Ntfy(limited.settings, () => 0);
-  const page = {
-    kind: 'ntfy',
-    address: 'ann',
-    purpose: 'page',
-    title: 'Fire',
-    text: 'Fire',
-    language: 'en',
-  } as const;
-  const first = await provider.send(page, [], never);
-  const reference = first.status === 'accepted' ? first.reference : '';
-  const results = await Promise.all(
-    Array.from({ length: 70 }, async () => provider.cancel(reference, new AbortController().signal)),
-  );
-  expect(results.filter(Boolean)).toHaveLength(cleared);
-  for (let i = 0; i < 7; i += 1)
-    expect(await provider.send(page, [], never)).toMatchObject({ status: 'accepted' });
+it("reads the day's quota, which clearing uses too", async () => {
+  const { settings } = await startNtfy({ 'visitor-message-daily-limit': 3 });
+  const { paging, send, sent } = await pagingNode({ ntfy: settings });
+  await paging.cancel('ntfy', await sent('ntfy', 'ann'), never);
+  expect(await paging.quota('ntfy', never)).toEqual({ left: 1, most: 3 });
+  await sent('ntfy', 'ann');
+  expect(await send('ntfy', 'ann')).toMatchObject({
+    cause: "today's messages are used up",
+    isThrottled: true,
+  });
 });
 
 it('repeats a page that ntfy forbids by mistake, as it does among simultaneous requests', async () => {

@@ -6,6 +6,7 @@ import type {
   PagingFailure,
   PagingProviders,
   ProviderLogin,
+  Quota,
   SendResult,
 } from '../../features/paging/contact-methods/paging-providers.js';
 import { providerNames } from '../../model/content/provider-setup.js';
@@ -15,7 +16,7 @@ import type { Detour } from '../outbound-http/dial.js';
 import { CallbackOrigins } from './callback-origins.js';
 import type { WorkspaceAddresses } from './callback-origins.js';
 import { CallbackReceiver } from './callback-receiver.js';
-import { Ntfy } from './ntfy.js';
+import { Ntfy, ntfyRate } from './ntfy.js';
 import { noPaging, withStored } from './paging-settings.js';
 import type { PagingSettings } from './paging-settings.js';
 import type { Provider } from './provider.js';
@@ -31,6 +32,7 @@ type Network = {
 /** The providers of one node: those of its configuration file, and the stored ones. */
 export class Phones implements PagingProviders {
   readonly inFile: readonly ProviderName[];
+  readonly rates = { ntfy: ntfyRate };
   readonly receiver: CallbackReceiver;
   private readonly file: PagingSettings;
   private readonly origins: CallbackOrigins;
@@ -65,7 +67,7 @@ export class Phones implements PagingProviders {
     return this.settings.ntfy?.url;
   }
 
-  /** Keeps a provider whose settings stay the same, because it counts and queues its requests. */
+  /** Keeps a provider whose settings stay the same, because it queues its requests. */
   readonly use = (stored: readonly ProviderLogin[]): void => {
     const { detour, allow } = this.network;
     const before = this.settings;
@@ -95,6 +97,10 @@ export class Phones implements PagingProviders {
   async check(kind: ContactKind, signal: AbortSignal): Promise<PagingFailure | undefined> {
     const result = await this.providers.get(kind)?.check(signal);
     return result && 'cause' in result ? result : undefined;
+  }
+
+  async quota(kind: ContactKind, signal: AbortSignal): Promise<Quota | undefined> {
+    return this.providers.get(kind)?.quota?.(signal);
   }
 
   async cancel(kind: ContactKind, reference: string, signal: AbortSignal): Promise<boolean> {

@@ -2,6 +2,7 @@ import type {
   OutgoingPage,
   PageState,
   PagingFailure,
+  Quota,
   SendResult,
 } from '../../features/paging/contact-methods/paging-providers.js';
 import type { UrlResponse } from '../outbound-http/request-url.js';
@@ -15,6 +16,7 @@ export interface Provider {
   send(page: OutgoingPage, origins: readonly string[], signal: AbortSignal): Promise<SendResult>;
   /** Without a `cause` if the provider accepts the credentials. */
   check(signal: AbortSignal): Promise<PagingFailure | object>;
+  quota?(signal: AbortSignal): Promise<Quota | undefined>;
   cancel?(reference: string, signal: AbortSignal): Promise<boolean>;
   state?(reference: string, signal: AbortSignal): Promise<PageState | undefined>;
 }
@@ -40,7 +42,12 @@ export function failureOf(response: UrlResponse): PagingFailure {
   const { status, problem, retryAfter } = response;
   if (isTemporary(response)) {
     const cause = status === 429 ? 'the rate limit was reached' : (problem ?? '');
-    return { status: 'temporary', cause, ...(retryAfter !== undefined && { retryAfter }) };
+    return {
+      status: 'temporary',
+      cause,
+      ...(status === 429 && { isThrottled: true }),
+      ...(retryAfter !== undefined && { retryAfter }),
+    };
   }
   if (status === 401) return { status: 'misconfigured', cause: 'the credentials were rejected' };
   return { status: 'misconfigured', cause: problem ?? "the response is not from this provider's API" };

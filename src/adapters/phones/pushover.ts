@@ -3,6 +3,7 @@ import type {
   OutgoingPage,
   PageState,
   PagingFailure,
+  Quota,
   SendResult,
 } from '../../features/paging/contact-methods/paging-providers.js';
 import { requestUrl } from '../outbound-http/request-url.js';
@@ -25,6 +26,7 @@ const minRetryDelay = 5_000;
 /** Milliseconds for which a refusal of the token or the quota stands for further requests. */
 const refusalLifetime = 30_000;
 const messagesPath = '/1/messages.json';
+const limitsPath = '/1/apps/limits.json';
 const noDevice: PagingFailure = { status: 'bad-address', cause: 'the user has no active device' };
 
 /** https://pushover.net/api. A reference is a receipt, which only emergency notifications have. */
@@ -94,9 +96,14 @@ export class Pushover implements Provider {
 
   /** Tests the token. `remaining`: messages that are left this month. */
   async check(signal: AbortSignal): Promise<PagingFailure | { readonly remaining: number }> {
-    const response = await this.request('poll', '/1/apps/limits.json', signal);
+    const response = await this.request('poll', limitsPath, signal);
     const { remaining } = fieldsOf(response);
     return typeof remaining === 'number' ? { remaining } : (refusalOf(response) ?? failureOf(response));
+  }
+
+  async quota(signal: AbortSignal): Promise<Quota | undefined> {
+    const { remaining: left, limit: most } = fieldsOf(await this.request('poll', limitsPath, signal));
+    return typeof left === 'number' && typeof most === 'number' ? { left, most } : undefined;
   }
 
   private async request(
@@ -135,7 +142,8 @@ function hashOf(tag: string): string {
 function refusalOf(response: UrlResponse): PagingFailure | undefined {
   const { status, token, user } = fieldsOf(response);
   if (status !== 0) return undefined;
-  if (response.status === 429) return { status: 'misconfigured', cause: "this month's messages are used up" };
+  if (response.status === 429)
+    return { status: 'misconfigured', cause: "this month's messages are used up", isThrottled: true };
   if (token !== undefined) return { status: 'misconfigured', cause: 'the application token was rejected' };
   return user === undefined ? undefined : { status: 'bad-address', cause: 'the user key is not valid' };
 }

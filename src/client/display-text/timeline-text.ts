@@ -31,7 +31,7 @@ const results: Readonly<Record<DeliveryResult, string>> = {
   noDevice: 'no device',
   noAddress: 'no email address',
   noMailServer: 'no mail server',
-  queued: 'waiting for another call',
+  queued: 'waiting to be sent',
   limited: 'limit reached',
   notConfigured: 'provider not configured',
   delivered: 'delivered',

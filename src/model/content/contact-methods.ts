@@ -113,6 +113,9 @@ export type ProviderStatus = {
   readonly lastError?: { readonly text: string; readonly time: number };
 };
 
+/** `isLow`: so little is left of the workspace's limit or the provider's quota that pages aren't repeated. */
+export type WatchedProvider = ProviderStatus & { readonly isLow: boolean };
+
 export type PagingStatus = {
   readonly settings: PagingSettings;
   readonly providers: readonly ProviderStatus[];

@@ -113,6 +113,7 @@ export const conditionKinds: Readonly<Record<string, ConditionKind>> = {
   PAGING_REJECTED: {},
   PAGING_FAILING: {},
   PAGING_NOT_CONFIGURED: {},
+  PAGING_BUDGET_LOW: { delay: 0 },
   PAGING_LIMIT_REACHED: { delay: 0 },
   TIME_ZONE_MISSING: {},
   // Most versions differ only in zones that the workspace doesn't use.

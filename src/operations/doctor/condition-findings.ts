@@ -35,7 +35,13 @@ const idsByCheck: Readonly<Record<string, readonly string[]>> = {
   ],
   mail: ['MAIL_FAILING', 'MAIL_PASSWORD_MISSING', 'RESET_MAIL_FAILING', 'INVITATION_FAILED'],
   push: ['PUSH_FAILING'],
-  paging: ['PAGING_REJECTED', 'PAGING_FAILING', 'PAGING_NOT_CONFIGURED', 'PAGING_LIMIT_REACHED'],
+  paging: [
+    'PAGING_REJECTED',
+    'PAGING_FAILING',
+    'PAGING_NOT_CONFIGURED',
+    'PAGING_BUDGET_LOW',
+    'PAGING_LIMIT_REACHED',
+  ],
 };
 
 /** Adds a check's conditions to what its probes have found. A probe has more details, so it replaces the same condition. */

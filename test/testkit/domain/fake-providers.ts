@@ -3,6 +3,7 @@ import type {
   PageState,
   PagingFailure,
   PagingProviders,
+  Quota,
   SendResult,
 } from '../../../src/features/paging/contact-methods/paging-providers.js';
 import { contactKinds } from '../../../src/model/content/urgent-timeline.js';
@@ -17,6 +18,7 @@ export class FakeProviders implements PagingProviders {
   readonly canceledTags: string[] = [];
   readonly failures = new Map<ContactKind, PagingFailure>();
   readonly states = new Map<ContactKind, PageState>();
+  readonly quotas = new Map<ContactKind, Quota>();
 
   /** The accepted pages, without codes and tests. */
   get pages(): OutgoingPage[] {
@@ -35,6 +37,10 @@ export class FakeProviders implements PagingProviders {
   send(page: OutgoingPage): Promise<SendResult> {
     const failure = this.failures.get(page.kind);
     return Promise.resolve(failure ?? { status: 'accepted', reference: String(this.sent.push(page)) });
+  }
+
+  quota(kind: ContactKind): Promise<Quota | undefined> {
+    return Promise.resolve(this.quotas.get(kind));
   }
 
   cancel(kind: ContactKind): Promise<boolean> {

@@ -2047,14 +2047,14 @@ export enum DeliveryResult {
   NO_MAIL_SERVER = 8,
 
   /**
-   * The call waits, because the person was called less than a minute ago.
+   * The text or call waits for up to a minute, behind another call or to be combined with other pages.
    *
    * @generated from enum value: DELIVERY_RESULT_QUEUED = 9;
    */
   QUEUED = 9,
 
   /**
-   * A limit on texts or calls was reached.
+   * A limit on texts or calls, or a provider's quota, has held the notification back.
    *
    * @generated from enum value: DELIVERY_RESULT_LIMITED = 10;
    */

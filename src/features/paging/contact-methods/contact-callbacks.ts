@@ -60,7 +60,7 @@ export class ContactCallbacks implements PagingCallbacks {
 
   /** Strangers get no reply. Several people can share a phone. */
   async smsReceived(from: string, text: string): Promise<string | undefined> {
-    const { context, sender, limits } = this.dependencies;
+    const { context, sender, budget } = this.dependencies;
     const people = (await readAllRecipients(context.store)).filter(
       ({ method }) => method.kind === 'sms' && method.address === from,
     );
@@ -78,8 +78,8 @@ export class ContactCallbacks implements PagingCallbacks {
       answer === 'acknowledged'
         ? { counter: 'confirmation', most: (await readPagingSettings(context.store)).smsPerDay }
         : { counter: 'reply', most: maxIdleReplies };
-    const isFull = await limits.charge([{ ...allowance, owner: first.accountId, window: day }]);
-    return isFull ? undefined : `Holdfast: ${serverMessages[first.language].t(`contact.${answer}`)}`;
+    const grant = await budget.charge([{ ...allowance, owner: first.accountId, window: day }]);
+    return 'wait' in grant ? undefined : `Holdfast: ${serverMessages[first.language].t(`contact.${answer}`)}`;
   }
 
   /** ntfy's path needs no signature, so it must not take the token of a call, or of a topic that was removed. */

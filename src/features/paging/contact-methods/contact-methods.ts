@@ -12,6 +12,7 @@ import type { ContactKind, DeliveryResult } from '../../../model/content/urgent-
 import type { ServerLanguage } from '../../../model/i18n/server-messages.js';
 import { day } from '../../../platform/time/durations.js';
 import type { DevicePush } from '../../messaging/notifications/push/device-push.js';
+import { codeAllowances, isPhone } from './budget-rules.js';
 import { hasMoved, noContacts, readContacts, readPagingSettings, updateMethod } from './contact-rows.js';
 import type { Recipient } from './contact-rows.js';
 import { resultOf } from './contact-sender.js';
@@ -21,7 +22,6 @@ import type { ProviderHealth } from './provider-health.js';
 import { contactReasons } from './reasons.js';
 import { randomDigits } from './reply-codes.js';
 import type { RungSenderDependencies } from './rung-sender.js';
-import { codeAllowances, sendAllowances, isPhone } from './send-limits.js';
 import type { StoredProviders } from './stored-providers.js';
 import { contactTables } from './tables.js';
 import type { ContactsRecord, StoredMethod } from './tables.js';
@@ -151,17 +151,16 @@ export class ContactMethods {
 
   /** The result is the method's `lastTest`. Throws CONTACT_UNVERIFIED or CONTACT_KIND_OFF. */
   async test({ accountId }: Caller, id: string): Promise<void> {
-    const { context, providers, sender, limits, tokens } = this.dependencies;
+    const { context, providers, sender, budget, tokens } = this.dependencies;
     const to = await this.recipient(accountId, id);
     const { kind } = to.method;
     if (this.stateOf(to.method) === 'unverified') throw new ChatError(contactReasons.CONTACT_UNVERIFIED);
     const time = context.now();
     const store = async (result: DeliveryResult) =>
       updateMethod(context.store, accountId, id, () => ({ lastTest: { time, result, acknowledged: false } }));
-    const isFull = await limits.charge([
-      { owner: accountId, counter: 'test', most: contactLimits.tests, window: day },
-      ...sendAllowances(await readPagingSettings(context.store), accountId, kind, false),
-    ]);
+    const tests = { owner: accountId, counter: 'test', most: contactLimits.tests, window: day };
+    const isFull =
+      'wait' in (await budget.spend(to, 'notice', await readPagingSettings(context.store), [tests]));
     // Before the send, because a callback can overtake the provider's response.
     await store(isFull ? 'limited' : 'accepted');
     if (isFull) return;
@@ -213,9 +212,11 @@ export class ContactMethods {
   }
 
   private async sendNewCode(to: Recipient): Promise<StoredMethod['code']> {
-    const { context, providers, sender, limits, tokens } = this.dependencies;
-    if (await limits.charge(codeAllowances(to.accountId, to.method)))
+    const { context, providers, sender, budget, tokens } = this.dependencies;
+    if ('wait' in (await budget.charge(codeAllowances(to.accountId, to.method))))
       throw new ChatError(contactReasons.CONTACT_CODES_TOO_MANY);
+    // Without its code, no page reaches the method.
+    await budget.ofProvider(to.method.kind).take('first');
     const [digits, time] = [randomDigits(context, 6), context.now()];
     const server = to.method.kind === 'ntfy' ? providers.ntfyUrl : undefined;
     // Twilio reports only later whether the code has arrived.

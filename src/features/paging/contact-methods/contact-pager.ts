@@ -15,7 +15,7 @@ import { Ladders } from './ladders.js';
 import { pageKey } from './page-source.js';
 import type { OpenPage, PageName, PageSource } from './page-source.js';
 import { RungSender } from './rung-sender.js';
-import type { RungSenderDependencies } from './rung-sender.js';
+import type { OthersOf, RungSenderDependencies } from './rung-sender.js';
 import { contactTables } from './tables.js';
 import type { LadderRecord } from './tables.js';
 
@@ -60,7 +60,8 @@ export class ContactPager {
 
   constructor(private readonly dependencies: Dependencies) {
     const { context, isMyTurn } = dependencies;
-    this.ladders = new Ladders(dependencies, new RungSender(dependencies, (name) => this.countOthers(name)));
+    const othersOf: OthersOf = (name) => this.othersOf(name);
+    this.ladders = new Ladders(dependencies, new RungSender(dependencies, othersOf), othersOf);
     this.job = new SingletonJob(
       { context, isMyTurn },
       {
@@ -214,15 +215,10 @@ export class ContactPager {
     this.tasks.set(name, task);
   }
 
-  private countOthers({ page, accountId }: LadderName): number {
+  private othersOf({ page, accountId }: LadderName): readonly Watched[] {
     return [...this.watched.values()].filter(
       ({ name, ladder, hasEnded }) =>
-        !hasEnded &&
-        name.accountId === accountId &&
-        name.page !== page &&
-        ladder.source === 'message' &&
-        // A page from somebody whom the person blocks has no references.
-        ladder.rungs.some(({ state, reference }) => state === 'queued' || reference !== ''),
-    ).length;
+        !hasEnded && name.accountId === accountId && name.page !== page && ladder.source === 'message',
+    );
   }
 }

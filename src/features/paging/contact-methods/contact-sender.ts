@@ -1,12 +1,14 @@
 import { setMaxListeners } from 'node:events';
 import type { ChatContext } from '../../../chat/context/chat-context.js';
 import type { ContactKind, DeliveryResult } from '../../../model/content/urgent-timeline.js';
+import { minute } from '../../../platform/time/durations.js';
 import type { Notices } from '../notices/notices.js';
+import { isPhone } from './budget-rules.js';
+import type { Budget } from './budget.js';
 import { readContacts, updateMethod } from './contact-rows.js';
 import type { Recipient } from './contact-rows.js';
 import type { OutgoingPage, PageState, PagingProviders, SendResult } from './paging-providers.js';
 import type { ProviderHealth } from './provider-health.js';
-import { isPhone } from './send-limits.js';
 import type { StoredMethod } from './tables.js';
 
 export type PageWords = Omit<OutgoingPage, 'kind' | 'address' | 'language'>;
@@ -16,6 +18,7 @@ export const brokenNotice = { kind: 'contact-broken', conversationId: '' } as co
 type Dependencies = {
   readonly context: ChatContext;
   readonly providers: PagingProviders;
+  readonly budget: Budget;
   readonly health: ProviderHealth;
   readonly notices: Notices;
 };
@@ -43,12 +46,16 @@ export class ContactSender {
 
   /** Checks no limit, and never throws. */
   async send(to: Recipient, words: PageWords): Promise<SendResult> {
-    const { context, providers, health } = this.dependencies;
+    const { context, providers, budget, health } = this.dependencies;
     const { accountId, language, method } = to;
     const { kind, address } = method;
     const result = await providers.send({ ...words, kind, address, language }, this.signal);
     // Closing fails the request, which says nothing about the provider.
     if (this.signal.aborted) return result;
+    if (result.status !== 'accepted' && result.isThrottled)
+      budget.ofProvider(kind).noteRefusal(result.retryAfter);
+    // A first notification doesn't wait for the quota, so this is how admins learn that it runs low.
+    if (words.purpose === 'page') budget.ofProvider(kind).refresh(minute);
     try {
       if (result.status === 'bad-address')
         await this.setState(accountId, method, result.optedOut ? 'stopped' : 'broken');

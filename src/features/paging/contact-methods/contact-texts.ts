@@ -1,10 +1,10 @@
 import { serverMessages } from '../../../model/i18n/server-messages.js';
 import { oneLine } from '../../messaging/notifications/content/one-line.js';
 import { wordedIn } from '../../messaging/notifications/push/push-content.js';
+import { isPhone } from './budget-rules.js';
 import type { Recipient } from './contact-rows.js';
 import type { PageWords } from './contact-sender.js';
 import type { PageContent } from './page-source.js';
-import { isPhone } from './send-limits.js';
 
 type Wording = {
   readonly withText: boolean;
@@ -14,6 +14,8 @@ type Wording = {
   readonly replyCode: string;
   /** Further pages that wait for the person. */
   readonly others: number;
+  /** Further pages that get no notification but this one. */
+  readonly combined: number;
 };
 
 export function codeWords({ method, language }: Recipient, digits: string): PageWords {
@@ -40,15 +42,18 @@ export function noticeWords(
 export function pageWords(to: Recipient, content: PageContent, wording: Wording): PageWords {
   const { t } = serverMessages[to.language];
   const { kind } = to.method;
-  const { withText, callsBack, replyCode, others } = wording;
+  const { withText, callsBack, replyCode, others, combined } = wording;
   const { title, said } = headingOf(to, content, withText);
   const link = content.type === 'message' && content.link !== '' && { link: content.link };
   const prompt = callsBack && { prompt: promptOf(to, replyCode) };
   if (kind === 'ntfy' || kind === 'pushover')
     return { purpose: 'page', title, text: said || t('contact.open'), ...link, ...prompt };
   const sentences = [
-    `Holdfast: ${title}${said && `: ${said}`}`.replace(/(?<![.!?…])$/, '.'),
-    kind === 'voice' && others > 0 && t('contact.others', { count: others }),
+    'Holdfast:',
+    // First, because a long SMS loses its end.
+    combined > 0 && t('contact.combined', { count: combined + 1 }),
+    `${title}${said && `: ${said}`}`.replace(/(?<![.!?…])$/, '.'),
+    kind === 'voice' && combined === 0 && others > 0 && t('contact.others', { count: others }),
     !callsBack && t('contact.open'),
   ];
   return { purpose: 'page', title, text: sentences.filter(Boolean).join(' '), ...link, ...prompt };

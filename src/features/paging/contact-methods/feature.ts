@@ -2,6 +2,7 @@ import { defineFeature } from '../../define-feature.js';
 import { noticesFeature } from '../notices/feature.js';
 import { notificationsFeature } from '../../messaging/notifications/feature.js';
 import { pagingActions } from './audit-actions.js';
+import { Budget } from './budget.js';
 import { ContactCallbacks } from './contact-callbacks.js';
 import { ContactMethods } from './contact-methods.js';
 import { ContactPager } from './contact-pager.js';
@@ -17,7 +18,6 @@ import { providerRoutes } from './provider-routes.js';
 import { ProviderStore } from './provider-store.js';
 import { contactRoutes } from './routes.js';
 import { contactSecrets } from './secrets.js';
-import { SendLimits } from './send-limits.js';
 import { StoredProviders } from './stored-providers.js';
 import { contactTables } from './tables.js';
 
@@ -45,12 +45,13 @@ export const contactMethodsFeature = defineFeature({
   create(parts, { paging: providers = noProviders }: ContactMethodsFeatureOptions) {
     const { context, notices } = parts;
     const storedProviders = new StoredProviders(context, providers);
-    const health = new ProviderHealth({ context, providers, isMyTurn: parts.isMyTurn });
-    const sender = new ContactSender({ context, providers, health, notices });
+    const budget = new Budget(context, providers);
+    const health = new ProviderHealth({ context, providers, budget, isMyTurn: parts.isMyTurn });
+    const sender = new ContactSender({ context, providers, budget, health, notices });
     const dependencies = {
       ...parts,
       ...{ providers, storedProviders, sender, health },
-      limits: new SendLimits(context),
+      budget,
       tokens: new ContactTokens(context),
       rows: new LadderRows(context, sender),
     };
@@ -67,7 +68,7 @@ export const contactMethodsFeature = defineFeature({
         providerStore: new ProviderStore(dependencies),
         storedProviders,
       },
-      jobs: [storedProviders.follower, sender, contactPager, health],
+      jobs: [storedProviders.follower, budget, sender, contactPager, health],
       hooks: { forgetAccount: async (accountId) => contactMethods.forget(accountId) },
     };
   },

@@ -6,7 +6,6 @@ import { leadOf } from '../../../chat/tables/urgent-tables.js';
 import { contactLimits } from '../../../model/content/contact-methods.js';
 import type { DeliveryResult } from '../../../model/content/urgent-timeline.js';
 import { afterLoss, retryDelay, ruleOf } from '../../messaging/notifications/outbox/kinds.js';
-import { callGap, limitedDelay } from './send-limits.js';
 import type { LadderRecord, Rung, StoredMethod } from './tables.js';
 
 /** Milliseconds after which a send without a result is repeated, because its node has probably died. */
@@ -23,6 +22,16 @@ const hopeful: readonly Rung['state'][] = ['sending', 'queued', 'accepted', 'del
 /** Whether the method has reached the person, as far as is known. */
 export function isStanding({ state }: Rung): boolean {
   return hopeful.includes(state);
+}
+
+/** Whether the method's next send would be the first that the person gets. An SMS is only sent again if it was lost. */
+export function isUnheard({ kind, reference }: Rung): boolean {
+  return kind === 'sms' || reference === '';
+}
+
+/** Whether the budget has held back the first notification. */
+export function isHeld(rung: Rung | undefined): rung is Rung {
+  return rung !== undefined && isUnheard(rung) && (rung.state === 'queued' || rung.state === 'limited');
 }
 
 export function rungOf({ rungs }: LadderRecord, methodId: string): Rung | undefined {
@@ -86,7 +95,7 @@ export function withReference(rung: Rung, reference: string | undefined, planned
   return { ...rung, reference, earlier: earlier.slice(-maxEarlier) };
 }
 
-/** `retryAfter`: milliseconds for which the provider asks to wait. */
+/** `retryAfter`: milliseconds for which the provider or the budget asks to wait. */
 export function rungAfter(
   { source }: LadderRecord,
   rung: Rung,
@@ -99,8 +108,8 @@ export function rungAfter(
   const rule = ruleOf(source === 'drill' ? 'drill' : 'page', rung.kind);
   const waits: Partial<Record<DeliveryResult, number | undefined>> = {
     failed: retryDelay(rule, rung.failures, { retryAfter }),
-    limited: limitedDelay,
-    queued: callGap,
+    limited: retryAfter,
+    queued: retryAfter,
     notConfigured: callInterval,
   };
   const wait = waits[result];

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { KeyedSemaphore } from '../../../chat/concurrency/keyed-semaphore.js';
+import { lruCache } from '../../../chat/concurrency/lru-cache.js';
 import type { Time } from '../../../chat/context/types.js';
 import { readRow } from '../../../chat/store-access/read-rows.js';
 import { deleteIfUnchanged } from '../../../chat/store-access/transaction.js';
@@ -11,7 +12,7 @@ import { keyOf } from './ladder-rows.js';
 import type { LadderName } from './ladder-rows.js';
 import { dueTimeOf, isStanding, rungOf } from './ladder-rules.js';
 import type { OpenPage } from './page-source.js';
-import type { RungSender, RungSenderDependencies } from './rung-sender.js';
+import type { OthersOf, RungSender, RungSenderDependencies } from './rung-sender.js';
 import { contactTables } from './tables.js';
 import type { LadderRecord, Rung } from './tables.js';
 
@@ -24,10 +25,13 @@ type Climbed = { readonly ladder: LadderRecord; readonly dueTime: Time; readonly
 /** The leader's work on one person's ladder. Each step can be repeated by the next leader. */
 export class Ladders {
   private readonly turns = new KeyedSemaphore(1);
+  /** A late report or a failed commit can keep the row from being deleted, and then `close` runs again. */
+  private readonly canceled = lruCache<string, Time>(10_000);
 
   constructor(
     private readonly dependencies: RungSenderDependencies,
     private readonly rungs: RungSender,
+    private readonly othersOf: OthersOf,
   ) {}
 
   /** For an attempt of the page. `onReached` gets each method that counts as reaching the person, as soon as it does. */
@@ -154,11 +158,29 @@ export class Ladders {
     const hasUnknown = kind === 'pushover' && (send > 1 || reference === '');
     const [areRepeatsOver, ...results] = await Promise.all([
       !hasUnknown || providers.cancelRepeats(keyOf(name), sender.signal),
-      ...references.map(async (one) => providers.cancel(kind, one, sender.signal)),
+      ...references.map(async (one) => this.cancelSend(name, kind, one)),
     ]);
     const [newest, ...older] = references.filter((_, i) => !results[i]);
     if (newest !== undefined) return { ...rung, reference: newest, earlier: older.toReversed() };
     return areRepeatsOver ? undefined : rung;
+  }
+
+  /** False: try again. */
+  private async cancelSend(name: LadderName, kind: ContactKind, reference: string): Promise<boolean> {
+    const { context, providers, sender, budget } = this.dependencies;
+    const key = `${kind} ${reference}`;
+    const isShared = this.othersOf(name).some(({ ladder }) =>
+      ladder.rungs.some((one) => one.kind === kind && one.reference === reference),
+    );
+    // A combined call goes on ringing for the other pages.
+    if (isShared || this.canceled.has(key)) return true;
+    // The other cancellations stop a phone from ringing, and use no quota.
+    const cleanup = kind === 'ntfy' ? budget.ofProvider(kind) : undefined;
+    if (cleanup && (await cleanup.take('cleanup')) > 0) return false;
+    const isDone = await providers.cancel(kind, reference, sender.signal);
+    if (isDone) this.canceled.set(key, context.now());
+    else cleanup?.drain();
+    return isDone;
   }
 
   private async reopen(ladder: LadderRecord): Promise<OpenPage | undefined> {

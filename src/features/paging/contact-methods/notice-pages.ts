@@ -1,13 +1,17 @@
+import type { NoticeKind } from '../../../model/notice.js';
 import { outsideRequest } from '../../../storage/kv/read-barrier.js';
 import { allOf } from '../../messaging/notifications/outbox/attempts.js';
 import type { Destination } from '../../messaging/notifications/outbox/attempts.js';
 import type { Dispatch } from '../../messaging/notifications/outbox/dispatch.js';
 import type { NoticePager, PagedNotice } from '../notices/notice-sender.js';
+import { isPhone } from './budget-rules.js';
 import { hasMoved, readContacts, readPagingSettings, recipientsIn } from './contact-rows.js';
 import type { Recipient } from './contact-rows.js';
 import { noticeWords } from './contact-texts.js';
 import type { RungSenderDependencies } from './rung-sender.js';
-import { isPhone, limitedDelay, sendAllowances } from './send-limits.js';
+
+/** Each takes the place of a page that the person would otherwise never get. */
+const firstNotices: readonly string[] = ['page-unreadable', 'monitor-unpaged'] satisfies NoticeKind[];
 
 /** Sends an urgent notice by a person's first methods. It names no channel, and can't be acknowledged. */
 export class NoticePages implements NoticePager {
@@ -40,7 +44,7 @@ export class NoticePages implements NoticePager {
   }
 
   private destinationOf(to: Recipient, notice: PagedNotice): Destination {
-    const { context, providers, sender, limits } = this.dependencies;
+    const { context, providers, sender, budget } = this.dependencies;
     const { accountId, language, method } = to;
     const { id, kind } = method;
     return {
@@ -48,14 +52,17 @@ export class NoticePages implements NoticePager {
       async send() {
         const settings = await readPagingSettings(context.store);
         const advice = settings.withText ? await notice.advice(language) : undefined;
-        const [allowances, time] = [sendAllowances(settings, accountId, kind, false), context.now()];
-        if (await limits.charge(allowances, time)) return { result: 'failed', retryAfter: limitedDelay };
+        const grant = await budget.spend(
+          to,
+          firstNotices.includes(notice.kind) ? 'first' : 'notice',
+          settings,
+        );
+        if ('wait' in grant) return { result: 'failed', retryAfter: grant.wait };
         const words = noticeWords(to, notice.summary(language), advice);
         const sent = await sender.send(to, { ...words, tag: tagOf(accountId, notice.kind) });
         if (sent.status === 'accepted')
           return { result: 'accepted', ...(isPhone(kind) && { reference: sent.reference }) };
-        // Otherwise the retries during an outage would use up half of the limits.
-        await limits.refund(allowances, time);
+        await grant.refund();
         return { result: sent.status === 'bad-address' ? 'refused' : 'failed', retryAfter: sent.retryAfter };
       },
       async follow(reference) {

@@ -1,5 +1,6 @@
 // The port to the services that ring a phone. src/adapters/phones sends, and src/transport/http/phone-callbacks.ts
 // receives. Texts arrive here translated. A provider shortens a text that is too long for it.
+import type { Rate } from '../../../chat/concurrency/rate-limit.js';
 import type { ProviderName, ProviderSettings } from '../../../model/content/provider-setup.js';
 import type { ContactKind } from '../../../model/content/urgent-timeline.js';
 
@@ -23,8 +24,6 @@ export type OutgoingPage = {
   readonly language: string;
   /** Comes back in `PagingCallbacks`, and must be unforgeable. Up to 600 characters of `A-Za-z0-9._~-`. */
   readonly token?: string;
-  /** The person has already got this page by this method. It yields to first pages if the provider limits requests. */
-  readonly isRepeat?: boolean;
   /** Names the page for `cancelRepeats`. Several pages can share it. */
   readonly tag?: string;
   /** For ntfy: names this one send, so that `ntfyReference` is known before it. Up to 64 characters of `A-Za-z0-9_-`. */
@@ -44,7 +43,12 @@ export type PagingFailure = {
   readonly optedOut?: boolean;
   /** Milliseconds for which the provider asks to wait. */
   readonly retryAfter?: number;
+  /** The provider has refused because of its rate limit or its quota. */
+  readonly isThrottled?: boolean;
 };
+
+/** The messages that a provider takes until its day or month ends, and in a whole one. */
+export type Quota = { readonly left: number; readonly most: number };
 
 /** `reference`: names the page for `cancel` and `state`, on any node. Up to 200 characters, and may contain the address. */
 export type SendResult = { readonly status: 'accepted'; readonly reference: string } | PagingFailure;
@@ -76,6 +80,8 @@ export interface PagingProviders {
   readonly phoneNumber?: string | undefined;
   /** The ntfy server, on which people subscribe to their topic. */
   readonly ntfyUrl?: string | undefined;
+  /** The documented limits on requests. Default: none. */
+  readonly rates?: Partial<Record<ContactKind, Rate>>;
   /** Replaces the stored providers. Does no I/O. Default: they are not used. */
   readonly use?: (stored: readonly ProviderLogin[]) => void;
   /** False if acknowledgments and states of this kind can't reach the workspace. Then only `state` tells. */
@@ -83,6 +89,8 @@ export interface PagingProviders {
   send(page: OutgoingPage, signal: AbortSignal): Promise<SendResult>;
   /** Asks the provider whether it accepts the credentials, and pages nobody. Default: they count as right. */
   check?(kind: ContactKind, signal: AbortSignal): Promise<PagingFailure | undefined>;
+  /** Undefined if the provider has none, or doesn't tell. */
+  quota?(kind: ContactKind, signal: AbortSignal): Promise<Quota | undefined>;
   /** Stops Pushover's repeats, ends a call that is still ringing, or clears ntfy's notification. False: try again. */
   cancel(kind: ContactKind, reference: string, signal: AbortSignal): Promise<boolean>;
   /** Stops Pushover's repeats of all pages with this tag, even if their references are lost. False: try again. */

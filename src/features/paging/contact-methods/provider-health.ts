@@ -3,16 +3,22 @@ import type { Time } from '../../../chat/context/types.js';
 import { read } from '../../../chat/store-access/read-rows.js';
 import { transact } from '../../../chat/store-access/transaction.js';
 import { SingletonJob } from '../../../chat/tasks/singleton-job.js';
-import type { PagingSettings, PagingStatus, ProviderState } from '../../../model/content/contact-methods.js';
+import type {
+  PagingSettings,
+  PagingStatus,
+  ProviderState,
+  WatchedProvider,
+} from '../../../model/content/contact-methods.js';
 import { contactKinds } from '../../../model/content/urgent-timeline.js';
 import type { ContactKind } from '../../../model/content/urgent-timeline.js';
 import { timeoutSignal } from '../../../platform/jobs/timeout-signal.js';
-import { day } from '../../../platform/time/durations.js';
+import { day, minute } from '../../../platform/time/durations.js';
 import type { ChangeBatch } from '../../../storage/kv/store.js';
+import { countWithin, isPhone, isReserveOnly, workspace, workspaceLimit } from './budget-rules.js';
+import type { Budget } from './budget.js';
 import { noteServer, readAllRecipients, readPagingSettings } from './contact-rows.js';
 import type { Recipient } from './contact-rows.js';
 import type { PagingFailure, PagingProviders } from './paging-providers.js';
-import { countWithin, isPhone, workspace, workspaceLimit } from './send-limits.js';
 import { contactTables } from './tables.js';
 import type { ProviderRecord, UsageRecord } from './tables.js';
 
@@ -37,7 +43,10 @@ type Facts = {
   }[];
 };
 
-type Dependencies = Pick<Core, 'context' | 'isMyTurn'> & { readonly providers: PagingProviders };
+type Dependencies = Pick<Core, 'context' | 'isMyTurn'> & {
+  readonly providers: PagingProviders;
+  readonly budget: Budget;
+};
 
 /** Stores what any node learns about the providers. The leader follows it for the health conditions (G17). */
 export class ProviderHealth {
@@ -51,6 +60,9 @@ export class ProviderHealth {
       name: 'paging_health',
       interval: 1_000,
       run: async () => {
+        // Otherwise the warning would last until the next page.
+        for (const budget of contactKinds.map((kind) => dependencies.budget.ofProvider(kind)))
+          if (budget.isLow) budget.refresh(minute);
         if (!this.isStale) return;
         this.isStale = false;
         const recipients = await readAllRecipients(dependencies.context.store);
@@ -66,8 +78,15 @@ export class ProviderHealth {
   }
 
   /** From memory. Empty unless this node leads. */
-  get current(): PagingStatus['providers'] {
-    return this.facts ? this.statusOf(this.facts).providers : [];
+  get current(): readonly WatchedProvider[] {
+    if (!this.facts) return [];
+    const { settings, providers } = this.statusOf(this.facts);
+    return providers.map((one) => {
+      const { kind, sentCount } = one;
+      if (!isPhone(kind)) return { ...one, isLow: this.dependencies.budget.ofProvider(kind).isLow };
+      const most = workspaceLimit(settings, kind);
+      return { ...one, isLow: isReserveOnly({ left: most - sentCount, most }) };
+    });
   }
 
   start(): void {

@@ -1,5 +1,9 @@
+import { KeyedSemaphore } from '../../../chat/concurrency/keyed-semaphore.js';
 import type { ChatContext } from '../../../chat/context/chat-context.js';
 import type { DeliveryResult } from '../../../model/content/urgent-timeline.js';
+import { allOf } from '../../messaging/notifications/outbox/attempts.js';
+import { callGap, isPhone } from './budget-rules.js';
+import type { Budget } from './budget.js';
 import { hasMoved, readPagingSettings } from './contact-rows.js';
 import type { Recipient } from './contact-rows.js';
 import { resultOf } from './contact-sender.js';
@@ -8,37 +12,70 @@ import { pageWords } from './contact-texts.js';
 import type { ContactTokens } from './contact-tokens.js';
 import { keyOf } from './ladder-rows.js';
 import type { LadderName, LadderRows } from './ladder-rows.js';
-import { rungAfter, rungOf, sendingRung, withReference, withRung } from './ladder-rules.js';
+import {
+  isHeld,
+  isUnheard,
+  rungAfter,
+  rungOf,
+  sendingRung,
+  withReference,
+  withRung,
+} from './ladder-rules.js';
 import type { OpenPage } from './page-source.js';
 import { ntfyReference } from './paging-providers.js';
 import type { PagingProviders } from './paging-providers.js';
 import { replyCodeFor } from './reply-codes.js';
-import { callGap, sendAllowances } from './send-limits.js';
-import type { SendLimits } from './send-limits.js';
-import type { Rung } from './tables.js';
+import type { LadderRecord, Rung } from './tables.js';
+
+/** Milliseconds that a held alert waits longer, so that a combined notification quotes a person's message if it has one. */
+const alertLag = 1_000;
 
 export type RungSenderDependencies = {
   readonly context: ChatContext;
   readonly providers: PagingProviders;
   readonly sender: ContactSender;
-  readonly limits: SendLimits;
+  readonly budget: Budget;
   readonly tokens: ContactTokens;
   readonly rows: LadderRows;
 };
 
+type NamedLadder = { readonly name: LadderName; readonly ladder: LadderRecord };
+
+/** The person's ladders for other open messages, as the feed has shown them. */
+export type OthersOf = (name: LadderName) => readonly NamedLadder[];
+
 type Claim = { readonly rung: Rung; readonly seen: Rung | undefined; readonly sendId: string | undefined };
-type Outcome = { readonly result: DeliveryResult; readonly reference?: string; readonly retryAfter?: number };
+
+/** `combined`: the other pages that the send has announced. */
+type Outcome = {
+  readonly result: DeliveryResult;
+  readonly reference?: string;
+  readonly retryAfter?: number;
+  readonly combined?: readonly NamedLadder[];
+};
 
 /** Sends one page by one method. The send comes before its record, so a crash repeats it rather than losing it (G14). */
 export class RungSender {
-  /** `countOthers`: further pages that wait for the person. */
+  /** A method's held pages are due together. They take turns, so that the first one finds the others still held. */
+  private readonly heldTurns = new KeyedSemaphore(1);
+
   constructor(
     private readonly dependencies: RungSenderDependencies,
-    private readonly countOthers: (name: LadderName) => number,
+    private readonly othersOf: OthersOf,
   ) {}
 
   /** `seen`: the rung for which the method was found due. Returns whether the provider has accepted the page. */
   async send(name: LadderName, page: OpenPage, to: Recipient, seen: Rung | undefined): Promise<boolean> {
+    const send = async (): Promise<boolean> => this.claimAndSend(name, page, to, seen);
+    return isHeld(seen) ? this.heldTurns.run(`${to.accountId} ${to.method.id}`, send) : send();
+  }
+
+  private async claimAndSend(
+    name: LadderName,
+    page: OpenPage,
+    to: Recipient,
+    seen: Rung | undefined,
+  ): Promise<boolean> {
     const { context, providers, sender, rows } = this.dependencies;
     const { id, kind, address } = to.method;
     // Always a new one, because ntfy takes a known ID as an update, which might not ring.
@@ -53,11 +90,13 @@ export class RungSender {
     });
     const { rung } = claim;
     if (!rung || !claimed) return false;
-    const { result, reference, retryAfter } = await this.outcomeOf(name, page, to, { rung, seen, sendId });
+    const outcome = await this.outcomeOf(name, page, to, { rung, seen, sendId });
+    const { result, reference, retryAfter, combined = [] } = outcome;
     // The next leader repeats the send.
     if (sender.signal.aborted && result !== 'accepted') return false;
-    // A repeated call that has to wait says nothing new about whether the person was reached.
-    const isPostponed = rung.reference !== '' && (result === 'limited' || result === 'queued');
+    const isUnsent = result === 'limited' || result === 'queued';
+    // A repeat that has to wait says nothing new about whether the person was reached.
+    const isPostponed = isUnsent && !isUnheard(rung);
     // Once the ladder has the result, nothing repeats this send, so the timeline comes first.
     await rows.record(name, claimed, kind, result, rung.time);
     const ladder = await rows.update(name, (before) => {
@@ -66,11 +105,15 @@ export class RungSender {
       const next =
         current.state === 'sending' ? rungAfter(before, current, result, context.now(), retryAfter) : current;
       const state = isPostponed && seen && seen.state !== 'sending' ? seen.state : next.state;
-      const after = withRung(before, { ...withReference(next, reference, planned), state });
+      // Waiting must not use up the resends of a lost SMS.
+      const send = isUnsent ? rung.send - 1 : rung.send;
+      const after = withRung(before, { ...withReference(next, reference, planned), state, send });
       return { ...after, isCounted: before.isCounted || result === 'accepted' };
     });
+    await allOf(combined.map(async (other) => this.noteCombined(other, to, reference)));
     // Another node has closed the ladder meanwhile, without knowing of this send.
-    if (!ladder && reference !== undefined) await providers.cancel(kind, reference, sender.signal);
+    if (!ladder && reference !== undefined && combined.length === 0)
+      await providers.cancel(kind, reference, sender.signal);
     return result === 'accepted';
   }
 
@@ -80,7 +123,7 @@ export class RungSender {
     to: Recipient,
     { rung, seen, sendId }: Claim,
   ): Promise<Outcome> {
-    const { context, providers, sender, limits, tokens } = this.dependencies;
+    const { context, providers, sender, budget, tokens } = this.dependencies;
     const { accountId, method } = to;
     const { kind } = method;
     if (!providers.kinds.includes(kind)) return { result: 'notConfigured' };
@@ -90,33 +133,64 @@ export class RungSender {
     if (page.muted.has(accountId)) return { result: method.state === 'broken' ? 'refused' : taken };
     const [settings, content] = [await readPagingSettings(context.store), await page.content()];
     const token = await tokens.issue({ ...name, methodId: method.id, send: rung.send });
-    const isEssential = content.type === 'message' && rung.reference === '';
+    const sendClass = content.type === 'drill' ? 'notice' : isUnheard(rung) ? 'first' : 'repeat';
     // A dead leader may have counted its call without making it.
     const most = seen?.state === 'sending' ? 2 : 1;
-    const gap = { owner: accountId, counter: 'line', most, window: callGap };
-    const allowances = [
-      ...sendAllowances(settings, accountId, kind, isEssential),
-      ...(kind === 'voice' ? [gap] : []),
-    ];
-    const full = await limits.charge(allowances, rung.time);
-    if (full) return { result: full === gap ? 'queued' : 'limited' };
+    const line = { owner: accountId, counter: 'line', most, window: callGap, isQueue: true };
+    const grant = await budget.spend(to, sendClass, settings, kind === 'voice' ? [line] : []);
+    if ('wait' in grant) {
+      const lag = content.type === 'message' && content.isAlert ? alertLag : 0;
+      return { result: grant.isQueued ? 'queued' : 'limited', retryAfter: grant.wait + lag };
+    }
+    // While the budget lasts, a page that has only waited for the line gets its own call.
+    const combines = sendClass === 'first' && isPhone(kind) && (kind === 'sms' || grant.isLow);
+    const combined = combines ? await this.heldOthers(name, method.id) : [];
     const callsBack = providers.callsBack(kind);
     const words = pageWords(to, content, {
       withText: settings.withText && to.withText,
       callsBack,
       replyCode: kind === 'sms' && callsBack ? await replyCodeFor(context, accountId, name.page) : '',
-      others: this.countOthers(name),
+      // A page from somebody whom the person blocks has no references.
+      others: this.othersOf(name).filter(({ ladder }) =>
+        ladder.rungs.some((one) => one.reference !== '' || isHeld(one)),
+      ).length,
+      combined: combined.length,
     });
     const sent = await sender.send(to, {
       ...words,
       token,
       tag: keyOf(name),
       id: sendId,
-      isRepeat: rung.reference !== '',
     });
-    if (sent.status === 'accepted') return { result: taken, reference: sent.reference };
-    // Otherwise the retries during an outage would use up the limits.
-    await limits.refund(allowances, rung.time);
+    if (sent.status === 'accepted') return { result: taken, reference: sent.reference, combined };
+    await grant.refund();
     return { result: resultOf(sent), retryAfter: sent.retryAfter ?? 0 };
+  }
+
+  private async heldOthers(name: LadderName, methodId: string): Promise<readonly NamedLadder[]> {
+    // The feed may not have shown yet that a page is held, or that it was combined.
+    const others = await allOf(
+      this.othersOf(name).map(async (other) => {
+        const ladder = await this.dependencies.rows.read(other.name);
+        return ladder && isHeld(rungOf(ladder, methodId)) ? [{ name: other.name, ladder }] : [];
+      }),
+    );
+    return others.flat();
+  }
+
+  /** The page gets the reference too, so that polling tells it if the send is lost. Until then, it stays due. */
+  private async noteCombined(
+    { name, ladder }: NamedLadder,
+    { method }: Recipient,
+    reference?: string,
+  ): Promise<void> {
+    const { context, rows } = this.dependencies;
+    const now = context.now();
+    await rows.record(name, ladder, method.kind, 'accepted', now);
+    await rows.update(name, (before) => {
+      if (!before || !isHeld(rungOf(before, method.id))) return undefined;
+      const rung = rungAfter(before, sendingRung(before, method, now), 'accepted', now);
+      return { ...withRung(before, withReference(rung, reference)), isCounted: true };
+    });
   }
 }

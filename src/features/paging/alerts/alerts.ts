@@ -146,13 +146,16 @@ export class Alerts {
     if (done && now() - done.time <= requestLifetime) return done.seq;
     const seq = await work();
     const record = { ...blankAlert, seq, time: isPermanent ? never : now() };
-    await transactAs(store, caller.accountId, (tx) => {
-      tx.put(place, record);
-      tx.useReserve(this.room.shareOf(caller.accountId));
-    }).catch((error: unknown) => {
+    try {
+      await transactAs(store, caller.accountId, (tx) => {
+        tx.put(place, record);
+        tx.useReserve(this.room.shareOf(caller.accountId));
+      });
+      this.room.count(caller.accountId);
+    } catch (error) {
       // The work is done, and an error would cause the very repetition that the row guards against.
       if (!isOutOfSpace(error)) throw error;
-    });
+    }
     return seq;
   }
 

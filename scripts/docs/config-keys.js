@@ -5,7 +5,7 @@
  */
 export const configKeys = {
   '': {
-    host: 'address to listen on. With `0.0.0.0` or `::`, the server announces its host name to clients, or a name from its certificate if `tls` is set',
+    host: 'address to listen on. With `0.0.0.0` or `::`, clients get the address of a node, the host name of a single server, or a name from `tls`',
     port: 'gRPC port. Use 0 to pick a free port',
     web_port: 'web port. Use 0 to pick a free port',
     server_data:

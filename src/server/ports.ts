@@ -1,5 +1,6 @@
 import { hostname } from 'node:os';
 import { errorMessage } from '../platform/text/error-message.js';
+import { nodeHost } from '../node/acme/node-name.js';
 import type { DelegationMonitor } from '../node/delegation/delegation-monitor.js';
 import type { ClusterZone } from '../node/dns/cluster-zone.js';
 import { ZoneAnnouncer } from '../node/dns/zone-announcer.js';
@@ -195,9 +196,13 @@ export class Ports implements Component {
   /** The name for clients. With TLS, it has to be in the certificate. */
   private get ownName(): string {
     const { grpc: certificates } = this.parts.certificates;
+    const { config } = this.parts;
+    const host = nodeHost(config);
+    // Unlike the machine's name, the node's address is known to work on other machines.
+    const address = host === undefined || host === 'localhost' || isLoopback(host) ? undefined : host;
     return certificates
-      ? advertisedName(certificates.current, hostname(), this.parts.config.url)
-      : hostname();
+      ? advertisedName(certificates.current, hostname(), config.url, address)
+      : (address ?? hostname());
   }
 }
 

@@ -79,3 +79,15 @@ it('calls a machine by its own name when the certificate has none for others', a
   const own = { ...material, names: ['*.example', 'localhost', '127.0.0.1', '0:0:0:0:0:0:0:1'] };
   expect(advertisedName(own, 'vm')).toBe('vm');
 });
+
+it.each([
+  [['chat.example', '10.0.0.2'], '10.0.0.2', '10.0.0.2'],
+  [['chat.example', 'beta.test'], 'beta.test', 'beta.test'],
+  [['alpha.example', 'beta.example'], 'beta.example', 'beta.example'],
+  [[], 'beta.example', 'beta.example'],
+  [['chat.example'], '10.0.0.2', 'chat.example'],
+  [['beta.example', '10.0.0.2'], '10.0.0.2', 'beta.example'],
+])('with a certificate for %j, calls the node at %s "%s"', async (names, address, expected) => {
+  const files = await readTlsFiles(await makeCertificate(...names));
+  expect(advertisedName({ ...files, names }, 'vm', 'https://chat.example', address)).toBe(expected);
+});

@@ -1,6 +1,7 @@
 import { X509Certificate, createPrivateKey } from 'node:crypto';
 import type { KeyObject } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
+import { isIP } from 'node:net';
 import { createSecureContext } from 'node:tls';
 import { errorMessage } from '../../platform/text/error-message.js';
 import { whyUnreadable } from '../../platform/text/why-unreadable.js';
@@ -64,8 +65,16 @@ export async function readAuthorities(key: string, path: string): Promise<Buffer
   return bytes;
 }
 
-/** A name of the certificate that other machines can use: the preferred one if the certificate has it. */
-export function advertisedName({ names }: TlsMaterial, preferred: string, publicUrl?: string): string {
+/**
+ * A name of the certificate that other machines can use: the preferred one if the certificate has it. `address`: the host
+ * of the node's Raft address. It may be private, so it replaces only a name that other nodes may have too.
+ */
+export function advertisedName(
+  { names, cert }: TlsMaterial,
+  preferred: string,
+  publicUrl?: string,
+  address?: string,
+): string {
   const same = names.find((name) => name.toLowerCase() === preferred.toLowerCase());
   const others = names.filter((name) => !name.startsWith('*') && name !== 'localhost' && !isLoopback(name));
   // Clients cannot fail over between nodes that all go by the public URL's name.
@@ -73,7 +82,20 @@ export function advertisedName({ names }: TlsMaterial, preferred: string, public
   const full = others.find(
     (name) => isShared && name.toLowerCase().startsWith(`${preferred.toLowerCase()}.`),
   );
-  return same ?? full ?? others[0] ?? preferred;
+  const [first] = others;
+  const isSibling =
+    address !== undefined && isIP(address) === 0 && domainOf(address) === domainOf(first ?? '');
+  const own = address !== undefined && (isShared || isSibling) && covers(cert, address) ? address : undefined;
+  return same ?? own ?? full ?? first ?? address ?? preferred;
+}
+
+function domainOf(name: string): string {
+  return name.toLowerCase().replace(/^[^.]*/, '');
+}
+
+function covers(cert: TlsMaterial['cert'], host: string): boolean {
+  const certificate = new X509Certificate(cert);
+  return (isIP(host) === 0 ? certificate.checkHost(host) : certificate.checkIP(host)) !== undefined;
 }
 
 function namesOf({ subjectAltName = '' }: X509Certificate): string[] {

@@ -34,6 +34,9 @@ export interface PeerGate {
   track(stream: Http2Stream, caller: PeerCaller, isFinite: boolean): void;
 }
 
+/** `url`: the web address that a node has announced. `host`: that of its Raft address, which is known to lead to its machine. */
+export type WebPort = { readonly url: string; readonly host: string };
+
 export interface NodeView {
   readonly clock: {
     readonly now: () => Time;
@@ -47,5 +50,7 @@ export interface NodeView {
   readonly identity?: NodeIdentity;
   /** Undefined for a single server. */
   readonly peerAccess?: PeerGate;
+  /** Of the other members. Undefined for a single server. */
+  readonly webPorts?: readonly WebPort[];
   status(): Promise<{ readonly nodeId: string; readonly nodes: readonly { readonly id: string }[] }>;
 }

@@ -57,3 +57,29 @@ it("reaches a node's name in the chat's zone without DNS", async () => {
   );
   await expect.poll(async () => (await relay.targetFor({ headers: {} } as IncomingMessage))?.url).toBe(url);
 });
+
+it.each([
+  ['beta.test', 'ok'],
+  ['192.0.2.1', 'ok'],
+  ['other.test', undefined],
+])('reaches a node that has announced %s at the host of its Raft address', async (name, result) => {
+  const files = await readCertificate(await makeCertificate('beta.test', '192.0.2.1'));
+  const server = createServer(files, ({ url }, response) =>
+    response.end(url === '/readyz' ? 'ready\n' : 'ok'),
+  ).listen(0, '127.0.0.1');
+  onTestFinished(() => void server.close());
+  await once(server, 'listening');
+  const url = `https://${name}:${(server.address() as AddressInfo).port}`;
+  const relay = new WebhookRelay(
+    () => [],
+    () => files.ca,
+    undefined,
+    () => [{ url, host: '127.0.0.1' }],
+  );
+  const request = { method: 'POST', url: '/hooks/token', headers: {} } as IncomingMessage;
+  const relayed = async () => {
+    const target = await relay.targetFor(request);
+    return target && (await relay.send(target, request, Buffer.from('{}'))).text;
+  };
+  await expect.poll(relayed, { timeout: 20_000 }).toBe(result);
+});

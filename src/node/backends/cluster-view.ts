@@ -5,7 +5,8 @@ import { StoreError } from '../../storage/kv/store-error.js';
 import type { ForwardingTarget } from '../forwarding/forwarding-target.js';
 import type { Conditions } from '../conditions/conditions.js';
 import { isInGoodOrder } from '../leadership/job-runner.js';
-import type { NodeIdentity } from '../../rpc/node-view.js';
+import type { NodeIdentity, WebPort } from '../../rpc/node-view.js';
+import { webPortsOf } from '../public-url/announced-addresses.js';
 import type { ServiceClock } from '../clock/service-clock.js';
 import type { Detours } from '../detours/detours.js';
 import type { Leadership } from '../leadership/leadership.js';
@@ -142,6 +143,13 @@ export class ClusterView implements Cluster {
     return this.state.members
       .filter(({ name, learner }) => learner || !isHealthy(name))
       .map(({ name }) => name);
+  }
+
+  get webPorts(): readonly WebPort[] {
+    const others = this.state.members.filter(({ name }) => name !== this.nodeId);
+    return webPortsOf(
+      others.map(({ name, address }) => ({ address, web: this.parts.directory.get(name)?.web ?? '' })),
+    );
   }
 
   get timeZoneData(): ReadonlyMap<string, string> {

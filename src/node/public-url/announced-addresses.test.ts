@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { passkeyDomain } from '../../chat/auth/second-factor/passkey-domain.js';
 import { passkeySite } from '../../rpc/auth/passkey-site.js';
-import { announcedAddresses } from './announced-addresses.js';
+import { announcedAddresses, webPortsOf } from './announced-addresses.js';
 
 const url = 'https://chat.example.org';
 const settings = { url, serverAddresses: [], webAddresses: [] };
@@ -38,4 +38,12 @@ it('keeps the domain of passkeys when nodes join, and when a URL is added to web
   expect(domain(settings, [alpha])).toBe('chat.example.org');
   for (const one of [undefined, url])
     expect(domain({ ...settings, url: one, webAddresses: [alpha.web] }, [alpha])).toBe('example.org');
+});
+
+it("pairs a node's web address with its Raft host, unless that port is closed or not announced", () => {
+  const nodes = ['http://vm:8080', 'http://localhost:8080', ''].map((web) => ({
+    web,
+    address: '[fd00::2]:9888',
+  }));
+  expect(webPortsOf(nodes)).toEqual([{ url: 'http://vm:8080', host: 'fd00::2' }]);
 });

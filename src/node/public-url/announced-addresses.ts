@@ -1,5 +1,7 @@
 import type { Config } from '../../config/config.js';
+import type { WebPort } from '../../rpc/node-view.js';
 import type { Addresses } from '../../rpc/request-context.js';
+import { hostOf } from '../../transport/network/bind-address.js';
 
 /** The addresses of one node for clients. `web` is empty while browsers cannot trust it. */
 export type NodeAddresses = { readonly server: string; readonly web: string };
@@ -25,6 +27,13 @@ export function announcedAddresses(
     configuredWebServers: webAddresses,
     ...(dns && { nodeOrigins: url.replace(/\/\/[^:]+/, `//*.${dns.zone}`) }),
   };
+}
+
+/** `address`: of a node's Raft port. A web port on a loopback address is left out, because it isn't open at that host. */
+export function webPortsOf(nodes: readonly { readonly address: string; readonly web: string }[]): WebPort[] {
+  return nodes
+    .filter(({ web }) => URL.canParse(web) && !isLocal(new URL(web)))
+    .map(({ address, web }) => ({ url: web, host: hostOf(address) }));
 }
 
 /** A page over HTTPS cannot use plain text, and `localhost` would be the visitor's own machine. */

@@ -4,7 +4,9 @@ import { request as secureRequest } from 'node:https';
 import type { RequestOptions } from 'node:https';
 import { isIP } from 'node:net';
 import type { LookupFunction } from 'node:net';
+import { checkServerIdentity } from 'node:tls';
 import { ChatError } from '../../chat/errors/chat-error.js';
+import type { WebPort } from '../node-view.js';
 import type { Reply } from './replies.js';
 import { isDisconnected } from './request-stream.js';
 
@@ -28,8 +30,8 @@ const relayTimeout = 8_000;
 const maxConcurrent = 32;
 const maxResponseLength = 16 * 1_024;
 
-/** A web port, and the private authority that has signed its certificate, if any. */
-type Target = { readonly url: string; readonly ca?: Buffer | string };
+/** A web port. `host`: where to connect in place of the URL's host. `ca`: the private authority of its certificate. */
+type Target = { readonly url: string; readonly host?: string; readonly ca?: Buffer | string };
 
 /** Whether the sender has stopped waiting for the response. It may have sent newer requests since. */
 export function isAbandoned(request: IncomingMessage): boolean {
@@ -47,19 +49,23 @@ export class WebhookRelay {
     private readonly authority: () => Buffer | string | undefined,
     /** The IP addresses of a node's name in the chat's own zone, which must work without DNS. Empty for other names. */
     private readonly addressesOf: (host: string) => readonly string[] = () => [],
+    /** The announced names may not resolve here, or all lead to this node. */
+    private readonly webPorts: () => readonly WebPort[] = () => [],
   ) {}
 
   /** A node that can take the request; undefined if there is none. */
   async targetFor({ headers }: IncomingMessage): Promise<Target | undefined> {
-    const servers = this.webServers();
+    const urls = this.webServers();
+    const servers: Target[] = [
+      ...urls.map((url) => ({ url })),
+      ...this.webPorts().filter(({ url, host }) => host !== nameOf(url) || !urls.includes(url)),
+    ];
     if (relayedHeader in headers || servers.length === 0) return undefined;
     const time = performance.now();
     if (!this.probe || time - this.probe.time > probeLifetime) {
       const ca = this.authority();
       // `ca` replaces all that Node.js trusts, also NODE_EXTRA_CA_CERTS and the system's store, so both ways are tried.
-      const targets = servers.flatMap((url): Target[] =>
-        ca === undefined ? [{ url }] : [{ url }, { url, ca }],
-      );
+      const targets = servers.flatMap((one) => (ca === undefined ? [one] : [one, { ...one, ca }]));
       const probes = targets.map(async (target) => {
         const { text } = await this.exchange(target, { path: '/readyz' }, probeTimeout);
         if (text !== 'ready\n') throw new ChatError('STORE_UNAVAILABLE');
@@ -99,13 +105,19 @@ export class WebhookRelay {
   }
 
   private async exchange(
-    { url, ca }: Target,
+    { url, host, ca }: Target,
     given: RequestOptions,
     timeout: number,
     body?: Buffer,
   ): Promise<Reply> {
-    const lookup = lookupAmong(this.addressesOf(new URL(url).hostname));
-    const options = { ...given, ca, lookup, signal: AbortSignal.timeout(timeout) };
+    const lookup = lookupAmong(this.addressesOf(host ?? nameOf(url)));
+    const options = {
+      ...given,
+      ...(host !== undefined && via(host, url, given)),
+      ca,
+      lookup,
+      signal: AbortSignal.timeout(timeout),
+    };
     const open = url.startsWith('https:') ? secureRequest : plainRequest;
     const response = await new Promise<IncomingMessage>((resolve, reject) => {
       open(url, options, resolve).on('error', reject).end(body);
@@ -117,6 +129,21 @@ export class WebhookRelay {
     }
     return { status: response.statusCode ?? 503, text, headers: pick(response, responseHeaders) };
   }
+}
+
+/** Connects to `hostname`, but asks for the URL's host, and checks the certificate against that. */
+function via(hostname: string, url: string, { headers }: RequestOptions): RequestOptions {
+  const name = nameOf(url);
+  return {
+    hostname,
+    headers: { ...(headers as OutgoingHttpHeaders | undefined), host: new URL(url).host },
+    servername: isIP(name) === 0 ? name : '',
+    checkServerIdentity: (_, certificate) => checkServerIdentity(name, certificate),
+  };
+}
+
+function nameOf(url: string): string {
+  return new URL(url).hostname.replace(/^\[(.*)\]$/, '$1');
 }
 
 function lookupAmong(addresses: readonly string[]): LookupFunction | undefined {

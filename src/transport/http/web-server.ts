@@ -127,6 +127,7 @@ export class WebServer {
       () => (base.cluster.identity ? base.addresses.webServers : []),
       () => certificates?.current.ca,
       (host) => base.zone?.zone().nodes.find(({ name }) => name === host)?.addresses ?? [],
+      () => base.cluster.webPorts ?? [],
     );
     this.server = certificates ? this.secure(certificates) : this.plain();
     this.server.setTimeout(silence);

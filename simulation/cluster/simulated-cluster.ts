@@ -1,5 +1,6 @@
 import type { RemoteWriter } from '../../src/chat/writer/forwarding/remote-writer.js';
 import type { ChatOptions } from '../../src/features/create-chat.js';
+import type { OtherNode } from '../../src/features/paging/monitors/node-reports.js';
 import type { ForwardingWriter } from '../../src/node/forwarding/forwarding-writer.js';
 import { world } from '../world/world.js';
 import type { Environment } from './environment.js';
@@ -13,6 +14,7 @@ const electionTimeout = 1_000;
 export class SimulatedCluster {
   readonly nodes: SimulatedNode[] = [];
   leader = 0;
+  private isProbing = false;
   private optionsOf: (node: SimulatedNode) => ChatOptions = () => ({});
 
   constructor(
@@ -85,13 +87,35 @@ export class SimulatedCluster {
           world.after(this.environment.delay(), () => other.serving?.live.receive(shared), other);
     };
     const start = (): void => {
-      const peers = this.size > 1 && { writers: { remote: this.remoteWriterOf(node) }, share };
+      const peers = this.size > 1 && {
+        writers: { remote: this.remoteWriterOf(node) },
+        share,
+        otherNodes: this.probesOf(node),
+      };
       node.start({ ...peers, ...this.optionsOf(node) }).catch((err: unknown) => {
         node.logger.warn({ err }, 'the node could not start');
         this.fail(node, 'crash', 500);
       });
     };
     world.after(0, start, node);
+  }
+
+  /** The reports of the other nodes. A probe takes no time, and fails if either node is cut off. */
+  private probesOf(node: SimulatedNode): () => readonly OtherNode[] {
+    const reports = new Map<string, OtherNode>();
+    return () => {
+      // A report reads the reports that its node has, and must not start further probes.
+      for (const other of this.isProbing ? [] : this.nodes) {
+        if (other.index === node.index) continue;
+        this.isProbing = true;
+        const heard = { nodeId: other.name, heardTime: Date.now(), hasStopped: false };
+        if (other.isHealthy && node.cluster.ready)
+          reports.set(other.name, { ...heard, ...other.chat.monitorReport() });
+        else if (!reports.has(other.name)) reports.set(other.name, heard);
+        this.isProbing = false;
+      }
+      return [...reports.values()];
+    };
   }
 
   private remoteWriterOf(

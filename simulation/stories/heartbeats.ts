@@ -1,12 +1,14 @@
+import { timestampMs } from '@bufbuild/protobuf/wkt';
 import { UrgentState } from '../../src/api/holdfast/v1/content_pb.js';
 import { MonitorService } from '../../src/api/holdfast/v1/monitor_pb.js';
 import { UrgentSenders, UrgentService } from '../../src/api/holdfast/v1/urgent_pb.js';
+import { requestWeb } from '../cluster/web-port.js';
 import type { Scenario, Stage } from '../stage/stage.js';
 
 const jobs = ['heartbeat_monitors'];
 
-/** Ann's channel has a daily monitor with a grace time of ten seconds. */
-async function startMonitor(stage: Stage) {
+/** Ann's channel has a monitor with a grace time of ten seconds. */
+async function startMonitor(stage: Stage, periodSeconds = 86_400) {
   await stage.start();
   const ann = await stage.person('ann');
   const conversationId = await stage.channel(ann);
@@ -14,7 +16,7 @@ async function startMonitor(stage: Stage) {
     conversationId,
     policy: { senders: UrgentSenders.MEMBERS, repeatSeconds: 600, steps: [{ people: ['ann'] }] },
   });
-  const settings = { conversationId, name: 'backup', periodSeconds: 86_400, graceSeconds: 10 };
+  const settings = { conversationId, name: 'backup', periodSeconds, graceSeconds: 10 };
   const [url = ''] = (await ann.call(MonitorService.method.createHeartbeatMonitor, settings)).urls;
   /** The texts of the open pages, and of the reports of excuses. */
   const news = async (): Promise<string[]> =>
@@ -25,7 +27,11 @@ async function startMonitor(stage: Stage) {
           : text.includes('excused'),
       )
       .map(({ text }) => text);
-  return { url, news };
+  const lastCallTime = async (): Promise<number> => {
+    const [monitor] = (await ann.call(MonitorService.method.listHeartbeatMonitors, {})).monitors;
+    return monitor?.lastCallTime ? timestampMs(monitor.lastCallTime) : 0;
+  };
+  return { url, news, lastCallTime };
 }
 
 export const heartbeatStories: readonly Scenario[] = [
@@ -63,6 +69,50 @@ export const heartbeatStories: readonly Scenario[] = [
       await stage.wait(3_000);
       const pages = (await news()).filter((text) => !text.includes('excused'));
       stage.expect('it has at most one page', pages.length <= 1, true);
+    },
+  },
+  {
+    name: 'heartbeat-rolling-restart',
+    weight: 5,
+    jobs,
+    async play(stage) {
+      const { url, news } = await startMonitor(stage, 20);
+      await stage.web({ url });
+      await stage.wait(11_000);
+      for (const { index } of stage.cluster.nodes) {
+        stage.cluster.fail(stage.cluster.node(index), 'crash', 3_000);
+        await stage.drain();
+      }
+      await stage.wait(13_000);
+      await stage.withFaults(async () => stage.wait(3_800));
+      const kinds = async () => (await news()).map((text) => /Heartbeat (\w+)/.exec(text)?.[1]);
+      await stage.eventually('G16: a rolling restart excuses no dead job', kinds, ['missed']);
+    },
+  },
+  {
+    name: 'heartbeat-refused-calls',
+    weight: 5,
+    jobs: ['refused_heartbeats'],
+    async play(stage) {
+      const { url, news, lastCallTime } = await startMonitor(stage, 20);
+      const { cluster } = stage;
+      const cutOff = cluster.node(cluster.leader + 1);
+      await stage.web({ url });
+      cluster.fail(cutOff, 'cut', 42_000);
+      await stage.wait(20_000);
+      await requestWeb(cutOff, { url });
+      await stage.wait(20_000);
+      const time = Date.now();
+      stage.expect('the cut-off node refuses a call', (await requestWeb(cutOff, { url })).status, 503);
+      stage.expect('the majority waits for the cut-off node', await news(), []);
+      await stage.withFaults(async () => stage.wait(3_000));
+      // A crash loses the calls that the node remembers.
+      if (cutOff.state !== 'dead') {
+        stage.expect('the refused call counts', (await lastCallTime()) >= time, true);
+        stage.expect('a healthy job pages nobody', await news(), []);
+      }
+      const isPaged = async () => (await news()).some((text) => text.includes('missed'));
+      await stage.eventually('G16: the job pages once it has stopped calling', isPaged, true);
     },
   },
 ];

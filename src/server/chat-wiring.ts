@@ -122,7 +122,8 @@ export class ChatWiring {
     const directory = await openLdap(this.parts.config.signIn?.ldap, this.parts.backend.cluster.clock.now);
     if (directory) void reportLdap(directory, logger);
     const chat = this.createChat(store, contents, this.pictures, directory);
-    const { pki, conditions } = this.parts.backend.cluster;
+    const { pki, conditions, reports } = this.parts.backend.cluster;
+    reports.monitors = chat.monitorReport;
     conditions.watch(() => chat.systemAlerts.conditions);
     conditions.silence((one) =>
       isPlannedWork(one, chat.maintenance.current, this.parts.backend.cluster.unavailableNodes ?? []),
@@ -257,6 +258,7 @@ export class ChatWiring {
       },
       directory: directory && { directory },
       isReady: () => this.parts.backend.ready && this.parts.gate()?.state !== 'partial',
+      otherNodes: () => this.parts.backend.cluster.monitorReports ?? [],
       outages: { electorate: this.parts.backend.electorate },
       calls: config.calls,
       links:

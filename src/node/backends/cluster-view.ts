@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { NodeHealth } from '../../api/holdfast/v1/cluster_pb.js';
 import type { Engine } from '../../cluster/etcd-supervisor/engine.js';
+import type { OtherNode } from '../../features/paging/monitors/node-reports.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { ForwardingTarget } from '../forwarding/forwarding-target.js';
 import type { Conditions } from '../conditions/conditions.js';
@@ -150,6 +151,14 @@ export class ClusterView implements Cluster {
     return webPortsOf(
       others.map(({ name, address }) => ({ address, web: this.parts.directory.get(name)?.web ?? '' })),
     );
+  }
+
+  get monitorReports(): readonly OtherNode[] {
+    return this.parts.peers.monitorReports;
+  }
+
+  noteStopped(nodeId: string): void {
+    this.parts.peers.noteStopped(nodeId);
   }
 
   get timeZoneData(): ReadonlyMap<string, string> {

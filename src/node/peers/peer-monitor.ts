@@ -1,9 +1,11 @@
-import { NodeService } from '../../api/holdfast/internal/v1/node_pb.js';
+import { create, toBinary } from '@bufbuild/protobuf';
+import { GetNodeRequestSchema, NodeService } from '../../api/holdfast/internal/v1/node_pb.js';
 import type { SettingDigests } from '../../api/holdfast/internal/v1/node_pb.js';
 import { NodeHealth } from '../../api/holdfast/v1/cluster_pb.js';
 import type { Node } from '../../api/holdfast/v1/cluster_pb.js';
 import type { ClusterMember } from '../../cluster/etcd-supervisor/membership.js';
 import type { PeerClient } from '../../cluster/etcd-supervisor/peer-client.js';
+import type { OtherNode } from '../../features/paging/monitors/node-reports.js';
 import { Job } from '../../platform/jobs/job.js';
 import type { JobObserver } from '../../platform/jobs/job.js';
 import type { NodeIdentity } from '../../rpc/node-view.js';
@@ -24,6 +26,8 @@ const raftTimeout = 2_000;
 const reportAfter = 5_000;
 /** Milliseconds that a reading of a clock may take. A process that was paused meanwhile needs longer. */
 const maxRoundTrip = 4_000;
+/** Milliseconds for which a node that stops waits until the others know. */
+const farewellTimeout = 500;
 
 /** A node whose Raft port answers, but not its port for files and other requests between nodes. */
 export type BrokenLink = { readonly nodeId: string; readonly address: string; readonly reason: string };
@@ -54,6 +58,10 @@ type PeerState = {
   status?: Node | undefined;
   /** The keys of the conditions that it had announced then. */
   announced?: readonly string[];
+  /** From the last probe that has succeeded. */
+  report?: Omit<OtherNode, 'nodeId' | 'hasStopped'>;
+  /** When it has announced its shutdown, on the monotonic clock. Undefined once it responds again. */
+  stopTime?: number | undefined;
   readonly roundTrip: RoundTripWindow;
   /** On the monotonic clock. */
   brokenSince?: number | undefined;
@@ -111,6 +119,19 @@ export class PeerMonitor {
     return [...this.statuses.keys()].flatMap((nodeId) => this.stateOf(nodeId).announced ?? []);
   }
 
+  get monitorReports(): OtherNode[] {
+    return this.others.map(({ name: nodeId }) => {
+      const state = this.stateOf(nodeId);
+      state.report ??= { heardTime: this.dependencies.clock.now() };
+      return { ...state.report, nodeId, hasStopped: state.stopTime !== undefined };
+    });
+  }
+
+  noteStopped(nodeId: string): void {
+    const state = this.states.get(nodeId);
+    if (state) state.stopTime = this.dependencies.clock.machine.monotonic();
+  }
+
   /** How a node has responded to its last probe. */
   contactWith(nodeId: string): 'unknown' | 'full' | 'raft-only' | 'none' {
     const { reachable, brokenSince } = this.stateOf(nodeId);
@@ -124,8 +145,15 @@ export class PeerMonitor {
     this.job.start();
   }
 
+  /** Tells the other nodes, so that heartbeat monitors don't wait for this one. */
   async close(): Promise<void> {
-    await this.job.close();
+    const { calls } = this.dependencies;
+    const request = create(GetNodeRequestSchema, { probe: true, readiness: true, stopping: true });
+    const bytes = Buffer.from(toBinary(GetNodeRequestSchema, request));
+    const told = [...this.addresses.values()]
+      .filter(({ nodeId }) => this.stateOf(nodeId).reachable)
+      .map(async (node) => calls.ask(NodeService.method.getNode, node, bytes, farewellTimeout));
+    await Promise.all([this.job.close(), Promise.allSettled(told)]);
   }
 
   /** Never throws. */
@@ -173,11 +201,18 @@ export class PeerMonitor {
       if (signal?.aborted) return undefined;
       try {
         const begin = clock.machine.monotonic();
-        const { clock: other, node: status, settings, announced } = await calls.probe(node);
+        const heardTime = clock.now();
+        const { clock: other, node: status, settings, announced, monitors } = await calls.probe(node);
         const { middle, error } = this.since(begin);
         this.noteReachable(state, node);
         state.status = status;
         state.announced = announced;
+        state.report = {
+          heardTime,
+          availableSince: monitors?.availableSince,
+          refusedSince: monitors?.refusedSince,
+        };
+        if (begin > (state.stopTime ?? Infinity)) state.stopTime = undefined;
         this.dependencies.onSettings?.(node.nodeId, settings);
         // Older versions do not tell their time.
         if (!other) {

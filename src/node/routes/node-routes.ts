@@ -52,7 +52,8 @@ const nodeOrOldCopy = nodePolicy((call): 'member' | 'listener' => {
 });
 
 export const coreNodeRoutes: Routes<object, NodeServer> = [
-  unary(method.getNode, 'read', clusterNode, async (call, { probe, logEnd, readiness }) => {
+  unary(method.getNode, 'read', clusterNode, async (call, { probe, logEnd, readiness, stopping }) => {
+    if (stopping && call.sender !== undefined) call.server.cluster.noteStopped?.(call.sender);
     if (readiness) {
       const { identity, readiness: own = 'waiting' } = call.server.cluster;
       return { node: { id: identity?.nodeId ?? '' }, readiness: apiReadiness[own] };
@@ -65,11 +66,16 @@ export const coreNodeRoutes: Routes<object, NodeServer> = [
           : undefined;
       return { node, ...(end && { logEnd: { ...end, term: BigInt(end.term), index: BigInt(end.index) } }) };
     }
-    const { cachedNode, clock, settingDigests, conditions } = call.server.cluster;
+    const { cachedNode, clock, settingDigests, conditions, reports } = call.server.cluster;
+    const { availableSince, refusedSince } = reports.monitors?.() ?? {};
     return {
       node: cachedNode ?? {},
       announced: conditions.announced.map(conditionKey),
       ...(settingDigests && { settings: settingDigests }),
+      monitors: {
+        ...(availableSince !== undefined && { availableSince }),
+        ...(refusedSince !== undefined && { refusedSince }),
+      },
       clock: {
         wallTime: clock.machine.wall(),
         ...(clock.anchored && { serviceTime: clock.now() }),

@@ -3,6 +3,7 @@ import type { MessageInitShape } from '@bufbuild/protobuf';
 import type { NodeSchema } from '../../api/holdfast/v1/cluster_pb.js';
 import type { MissingBlobs } from '../../chat/blob-replication/blob-reconciler.js';
 import type { PackTotals } from '../../chat/packs/pack-tables.js';
+import type { NodeReport, OtherNode } from '../../features/paging/monitors/node-reports.js';
 import type { NodeView } from '../../rpc/node-view.js';
 import type { ReplicatedBlobs } from '../blobs/replicated-blobs.js';
 import type { ServiceClock } from '../clock/service-clock.js';
@@ -43,6 +44,8 @@ export type ChatReports = {
   unindexedMessages: number;
   /** What all packs contain, as this node has last heard. Undefined until there is something to pack. */
   packs?: PackTotals | undefined;
+  /** Undefined until there is a chat. */
+  monitors?: () => NodeReport;
 };
 
 /** What a server knows of itself and of the other nodes. */
@@ -56,6 +59,10 @@ export interface Cluster extends NodeView {
   readonly unavailableNodes?: readonly string[];
   /** The versions of the other nodes' time zone data, by node. Undefined for a single server. */
   readonly timeZoneData?: ReadonlyMap<string, string>;
+  /** What the other members have last reported about calls to monitors. Undefined for a single server. */
+  readonly monitorReports?: readonly OtherNode[];
+  /** Another node has announced its shutdown. Undefined for a single server. */
+  noteStopped?(nodeId: string): void;
   /** Also true for a node that is down or being repaired. Undefined for a single server. */
   isMember?(nodeId: string): boolean;
   /** For other nodes only. Undefined for a single server. */

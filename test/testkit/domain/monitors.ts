@@ -1,5 +1,5 @@
 import type { Message } from '../../../src/chat/context/types.js';
-import type { Chat } from '../../../src/features/create-chat.js';
+import type { Chat, ChatOptions } from '../../../src/features/create-chat.js';
 import type { HeartbeatCall } from '../../../src/features/paging/monitors/heartbeat-rules.js';
 import type { HeartbeatSettings } from '../../../src/model/content/monitors.js';
 import type { Store } from '../../../src/storage/kv/store.js';
@@ -54,8 +54,8 @@ export async function startMonitorWorld(store?: Store) {
     (await messages()).filter(stateOf).map((one) => `${stateOf(one)} ${one.text.split('\n')[0]}`);
   return {
     ...{ ...world, cluster, conversationId, messages, pass, pages },
-    addNode: async (own = world.store) => {
-      const node = (await startChat({ ...options, store: own, clock })).chat;
+    addNode: async (own = world.store, more: ChatOptions = {}) => {
+      const node = (await startChat({ ...options, ...more, store: own, clock })).chat;
       nodes.push(node);
       return node;
     },

@@ -15,6 +15,8 @@ import { HeartbeatSender } from './heartbeat-sender.js';
 import { Heartbeats } from './heartbeats.js';
 import { opsgenieHeartbeatEndpoint } from './http/opsgenie-requests.js';
 import { NamedHeartbeats } from './named-heartbeats.js';
+import type { NodeReport, OtherNode } from './node-reports.js';
+import { RefusedCalls } from './refused-calls.js';
 import { monitorRoutes } from './routes.js';
 import { monitorSecrets } from './secrets.js';
 import { monitorTables } from './tables.js';
@@ -27,6 +29,8 @@ import { alertsFeature } from '../alerts/feature.js';
 type MonitorsFeatureOptions = {
   /** Whether this node can store a call now. Default: always. */
   readonly isReady?: () => boolean;
+  /** The cluster's other members. Default: none. */
+  readonly otherNodes?: () => readonly OtherNode[];
 };
 
 /** Heartbeat monitors, and the maintenance windows of alert sources. Those of nodes are in ../maintenance. */
@@ -38,22 +42,32 @@ export const monitorsFeature = defineFeature({
   secrets: monitorSecrets,
   auditActions: monitorActions,
   exportLines: [monitorLines],
-  create(given, { isReady = () => true }: MonitorsFeatureOptions) {
+  create(given, { isReady = () => true, otherNodes = () => [] }: MonitorsFeatureOptions) {
     const shared = { rights: new ChannelRights(given), sender: new HeartbeatSender(given) };
-    const parts = { ...given, ...shared };
-    const uptime = new Uptime(parts.context.now, isReady, parts.context.jobObserver?.rest);
+    const parts = { ...given, ...shared, isReady, otherNodes };
+    const uptime = new Uptime(parts.context.now, isReady, otherNodes, parts.context.jobObserver?.rest);
+    const calls = {
+      heartbeatCalls: new HeartbeatCalls(parts.context),
+      namedHeartbeats: new NamedHeartbeats(parts),
+    };
+    const refusedCalls = new RefusedCalls({ ...parts, ...calls });
     const alerts = new HeartbeatAlerts(parts);
-    const heartbeats = new HeartbeatJob({ ...parts, uptime, alerts, excuses: new ExcuseReports(parts) });
+    const excuses = new ExcuseReports(parts);
+    const heartbeats = new HeartbeatJob({ ...parts, uptime, refusedCalls, alerts, excuses });
     const windows = new WindowJob({ ...parts, snoozes: new WindowSnoozes({ ...parts, alerts }) });
     return {
       services: {
         heartbeats: new Heartbeats(parts),
-        heartbeatCalls: new HeartbeatCalls(parts.context),
-        namedHeartbeats: new NamedHeartbeats(parts),
+        ...calls,
+        refusedCalls,
+        monitorReport: (): NodeReport => ({
+          availableSince: isReady() ? uptime.since() : undefined,
+          refusedSince: refusedCalls.since,
+        }),
         alertWindows: new AlertWindows(parts),
         monitorJobs: { uptime, heartbeats, windows },
       },
-      jobs: [uptime, heartbeats, windows],
+      jobs: [uptime, refusedCalls, heartbeats, windows],
     };
   },
 });

@@ -4,6 +4,8 @@ import type { HeartbeatSender } from './heartbeat-sender.js';
 import type { StoredMonitor } from './heartbeats.js';
 import { isPassing } from '../alerts/is-passing.js';
 import { downText, upText } from './monitor-texts.js';
+import { absentNodes } from './node-reports.js';
+import type { OtherNode } from './node-reports.js';
 import { monitorTables } from './tables.js';
 import type { Core } from '../../../chat/chat-host.js';
 import type { Alerts } from '../alerts/alerts.js';
@@ -16,6 +18,7 @@ type Dependencies = Pick<Core, 'context'> & {
   readonly alerts: Alerts;
   readonly ownerNotices: OwnerNotices;
   readonly sender: HeartbeatSender;
+  readonly otherNodes: () => readonly OtherNode[];
 };
 
 /** Turns a monitor's outages into the events of an alert. Any node can repeat them without a second message. */
@@ -30,7 +33,8 @@ export class HeartbeatAlerts {
       return false;
     }
     try {
-      await this.report(monitor, bot, 'trigger', downText(monitor));
+      const absent = absentNodes(this.parts.otherNodes(), this.parts.context.now());
+      await this.report(monitor, bot, 'trigger', downText(monitor, absent));
       return true;
     } catch (error) {
       if (isPassing(error)) throw error;

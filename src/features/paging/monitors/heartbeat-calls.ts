@@ -2,6 +2,7 @@ import { lruCache } from '../../../chat/concurrency/lru-cache.js';
 import { RateLimit } from '../../../chat/concurrency/rate-limit.js';
 import { Semaphore } from '../../../chat/concurrency/semaphore.js';
 import type { ChatContext } from '../../../chat/context/chat-context.js';
+import type { Time } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { unknownToken } from '../../../chat/store-access/import-state.js';
 import { readRow } from '../../../chat/store-access/read-rows.js';
@@ -9,7 +10,7 @@ import { hasSchema } from '../../../chat/store-access/schema.js';
 import { transact } from '../../../chat/store-access/transaction.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { heartbeatLimits } from '../../../model/content/monitors.js';
-import { afterCall, isDown } from './heartbeat-rules.js';
+import { afterCall, afterLateCall, isDown } from './heartbeat-rules.js';
 import type { HeartbeatCall } from './heartbeat-rules.js';
 import { parseHeartbeatToken } from './heartbeat-token.js';
 import type { StoredMonitor } from './heartbeats.js';
@@ -46,12 +47,19 @@ export class HeartbeatCalls {
     return { ...found, id };
   }
 
-  /** Resolves once the call is stored. `found`: as this request has read it. Throws HEARTBEAT_NOT_FOUND or BOT_TOO_FAST. */
-  async take(found: StoredMonitor, given: HeartbeatCall): Promise<void> {
+  /**
+   * Resolves once the call is stored. `found`: as this request has read it. `refusedTime`: of a call that is stored late.
+   * Throws HEARTBEAT_NOT_FOUND or BOT_TOO_FAST.
+   */
+  async take(found: StoredMonitor, given: HeartbeatCall, refusedTime?: Time): Promise<void> {
     const { store, now } = this.context;
     const { id, secretHash } = found;
     const call = await this.storable(given);
-    if (!afterCall(found, now(), call)) return;
+    const apply = (monitor: HeartbeatRecord): HeartbeatRecord | undefined =>
+      refusedTime === undefined
+        ? afterCall(monitor, now(), call)
+        : afterLateCall(monitor, refusedTime, now(), call);
+    if (!apply(found)) return;
     if (call.kind === 'started') {
       if (this.starts.delay(id) > 0) return;
       this.starts.take(id);
@@ -61,7 +69,7 @@ export class HeartbeatCalls {
     await turn.run(async () => {
       const hasRecovered = await transact(store, async (tx) => {
         const before = withSecret((await tx.readRow(monitorTables.heartbeat.at(id)))?.record, secretHash);
-        const after = afterCall(before, now(), call);
+        const after = apply(before);
         if (!after) return false;
         const recovers = isDown(before) && !isDown(after);
         const retryDelay = recovers ? Math.ceil(this.recoveries.delay(id)) : 0;

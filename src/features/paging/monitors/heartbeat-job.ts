@@ -14,9 +14,12 @@ import { withReadBarrier } from '../../../storage/kv/read-barrier.js';
 import type { ChangeBatch } from '../../../storage/kv/store.js';
 import type { ExcuseReports } from './excuse-reports.js';
 import type { HeartbeatAlerts } from './heartbeat-alerts.js';
-import { afterTime, isDown, noOutage } from './heartbeat-rules.js';
+import { afterTime, deadlineOf, isDown, noOutage } from './heartbeat-rules.js';
 import type { StoredMonitor } from './heartbeats.js';
 import { isPassing } from '../alerts/is-passing.js';
+import { maxNodeWait, mayStoreCall } from './node-reports.js';
+import type { OtherNode } from './node-reports.js';
+import type { RefusedCalls } from './refused-calls.js';
 import { monitorTables, putMonitor } from './tables.js';
 import type { HeartbeatRecord } from './tables.js';
 import type { Uptime } from './uptime.js';
@@ -29,6 +32,8 @@ const width = 20;
 
 type Dependencies = Pick<Core, 'context' | 'isMyTurn'> & {
   readonly uptime: Uptime;
+  readonly otherNodes: () => readonly OtherNode[];
+  readonly refusedCalls: Pick<RefusedCalls, 'since'>;
   readonly alerts: HeartbeatAlerts;
   readonly excuses: ExcuseReports;
 };
@@ -45,6 +50,8 @@ export class HeartbeatJob implements Background {
   /** By ID. Undefined until they are loaded. */
   private known: Map<string, Known> | undefined;
   private loadTime = 0;
+  /** When an import or a restore was last seen unfinished. The uptime of other nodes doesn't bridge that. */
+  private importTime: Time = 0;
 
   constructor(private readonly parts: Dependencies) {
     this.job = new SingletonJob(parts, {
@@ -87,10 +94,12 @@ export class HeartbeatJob implements Background {
     try {
       const isFresh = elapsed() - this.loadTime < hour;
       const known = this.known && isFresh ? this.known : await withReadBarrier(async () => this.load());
-      const due = [...known.values()].filter((one) => isDue(one, context.now(), elapsed()));
+      const awaitsNode = this.nodeWait();
+      const due = [...known.values()].filter((one) => isDue(one, context.now(), elapsed(), awaitsNode));
       if (due.length === 0) return;
       if (await importUnfinished(store)) {
         uptime.interrupt();
+        this.importTime = context.now();
         return;
       }
       const turns = new Semaphore(width);
@@ -162,8 +171,8 @@ export class HeartbeatJob implements Background {
         return undefined;
       }
       const reopenedAt = Math.min((await readRewind(store))?.reopenedAt ?? 0, now());
-      const upSince = Math.max(uptime.since(), reopenedAt);
-      let after = afterTime(row.record, now(), upSince);
+      const upSince = Math.max(uptime.since(), reopenedAt, Math.min(this.importTime, now()));
+      let after = this.nodeWait()(row.record) ? undefined : afterTime(row.record, now(), upSince);
       // The report comes first, so that no crash leaves an excuse that nobody knows of.
       if (after && after.excuses > row.record.excuses)
         await excuses.report({ ...row.record, id }, upSince, () => this.monitors());
@@ -172,6 +181,20 @@ export class HeartbeatJob implements Background {
       if (after) putMonitor(tx, id, row.record, after);
       return { ...(after ?? row.record), id };
     });
+  }
+
+  /** Whether a monitor is overdue, but a node may still store its call, or tell that the cluster was available. */
+  private nodeWait(): (monitor: HeartbeatRecord) => boolean {
+    const { context, uptime, otherNodes, refusedCalls } = this.parts;
+    uptime.since();
+    const now = context.now();
+    const own = { nodeId: '', heardTime: now, hasStopped: false, refusedSince: refusedCalls.since };
+    const nodes = [own, ...otherNodes()];
+    return (monitor) => {
+      const deadline = deadlineOf(monitor);
+      if (deadline === undefined || now < deadline || now >= deadline + maxNodeWait) return false;
+      return nodes.some((node) => mayStoreCall(node, Math.max(deadline, uptime.ownSince), now));
+    };
   }
 
   private monitors(): readonly StoredMonitor[] {
@@ -191,10 +214,10 @@ function isDue(
   { row: { record }, notBefore = -Infinity, isOrphan }: Known,
   now: Time,
   elapsed: number,
+  awaitsNode: (monitor: HeartbeatRecord) => boolean,
 ): boolean {
   if (elapsed < notBefore) return false;
   const hasNews = record.cause !== '' && (record.report !== 'posted' || record.upTime > 0);
-  return (
-    isOrphan === true || hasNews || record.state === 'deleted' || afterTime(record, now, 0) !== undefined
-  );
+  if (isOrphan === true || hasNews || record.state === 'deleted') return true;
+  return afterTime(record, now, 0) !== undefined && !awaitsNode(record);
 }

@@ -1,4 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import { ChatError } from '../../../chat/errors/chat-error.js';
 import { heartbeatLimits, heartbeatPath } from '../../../model/content/monitors.js';
 import { joined } from '../../../model/markup/markup-writer.js';
 import type { HttpContext } from '../../../rpc/http/endpoint.js';
@@ -9,14 +10,21 @@ import { maxBodyBytes } from '../../../rpc/http/request-body.js';
 import type { HeartbeatCalls } from './heartbeat-calls.js';
 import type { HeartbeatCall } from './heartbeat-rules.js';
 import { parseHeartbeatToken } from './heartbeat-token.js';
-import { isResolution, readCallBody } from './http/call-body.js';
+import { isResolution } from './http/call-body.js';
 import type { CallBody } from './http/call-body.js';
 import { failureUrl, parseCallUrl } from './http/call-url.js';
 import type { CallUrl } from './http/call-url.js';
+import { guardCall } from './http/guard-call.js';
+import type { ReadBody } from './http/guard-call.js';
 import { isLinkPreview, previewRefusal } from './http/link-preview.js';
 import { logExcerpt } from './log-excerpt.js';
+import { monitorReasons } from './reasons.js';
+import type { RefusedCalls } from './refused-calls.js';
 
-type HeartbeatContext = HttpContext<{ readonly heartbeatCalls: HeartbeatCalls }>;
+type HeartbeatContext = HttpContext<{
+  readonly heartbeatCalls: HeartbeatCalls;
+  readonly refusedCalls: RefusedCalls;
+}>;
 
 const methods = ['GET', 'HEAD', 'POST', 'PUT'];
 const stillPages = 'A failure is recorded anyway, but a success is not';
@@ -61,7 +69,14 @@ async function replyTo(context: HeartbeatContext, request: IncomingMessage): Pro
   if ('status' in url) return url;
   const running = context.log.begin('Webhook');
   try {
-    const reply = (await relayCall(context, request, url)) ?? (await takeCall(context, request, url));
+    if (!parseHeartbeatToken(url.token)) throw new ChatError(monitorReasons.HEARTBEAT_NOT_FOUND);
+    const reply = await guardCall(
+      context,
+      request,
+      { token: url.token, callOf: (body) => callOf(url, body) },
+      async (readBody) =>
+        (await relayCall(context, request, url, readBody)) ?? takeCall(context, url, readBody),
+    );
     running.succeed();
     return reply;
   } catch (cause) {
@@ -72,14 +87,10 @@ async function replyTo(context: HeartbeatContext, request: IncomingMessage): Pro
   }
 }
 
-async function takeCall(
-  { call, hold }: HeartbeatContext,
-  request: IncomingMessage,
-  url: CallUrl,
-): Promise<Reply> {
+async function takeCall({ call }: HeartbeatContext, url: CallUrl, readBody: ReadBody): Promise<Reply> {
   const { heartbeatCalls } = call.chat;
   const monitor = await call.time.apply('read', async () => heartbeatCalls.authenticate(url.token));
-  const body = await readCallBody(request, hold, heartbeatLimits.maxBodyBytes);
+  const body = await readBody(heartbeatLimits.maxBodyBytes);
   const reported = callOf(url, body);
   await call.time.apply('change', async () => heartbeatCalls.take(monitor, reported));
   if (body.refusal) throw body.refusal;
@@ -88,18 +99,19 @@ async function takeCall(
 
 /** Undefined unless this node has no majority, and another node is ready. */
 async function relayCall(
-  { relay, hold }: HeartbeatContext,
+  { relay }: HeartbeatContext,
   request: IncomingMessage,
   url: CallUrl,
+  readBody: ReadBody,
 ): Promise<Reply | undefined> {
-  const target = parseHeartbeatToken(url.token) && (await relay?.targetFor(request));
+  const target = await relay?.targetFor(request);
   if (!relay || !target) return undefined;
   const { headers } = request;
   // This node can't check the token. Before it reads a long body, the other node does, with a call that changes nothing.
   const mayBeLong = !request.complete && !(Number(headers['content-length']) <= maxBodyBytes);
   const check = { method: 'GET', url: `${heartbeatPath}${url.token}/log`, headers };
   const isTrusted = mayBeLong && (await relay.send(target, check, Buffer.alloc(0))).status === 200;
-  const body = await readCallBody(request, hold, isTrusted ? heartbeatLimits.maxBodyBytes : maxBodyBytes);
+  const body = await readBody(isTrusted ? heartbeatLimits.maxBodyBytes : maxBodyBytes);
   const { kind, exitCode = 0, log = '' } = callOf(url, body);
   if (body.refusal && kind === 'ignored') throw body.refusal;
   const failure = { method: 'POST', url: failureUrl(url.token, exitCode), headers };

@@ -87,6 +87,27 @@ export function afterCall(
   return { ...called, report, expectTime: firstExpectTime(called, now) };
 }
 
+/** For a success or a failure that was refused at `time`. Undefined if it says nothing about the monitor anymore. */
+export function afterLateCall(
+  monitor: HeartbeatRecord,
+  time: Time,
+  now: Time,
+  call: HeartbeatCall,
+): HeartbeatRecord | undefined {
+  // A failure that followed a stored one closely wasn't stored.
+  if (time <= monitor.lastCallTime + (isDown(monitor) ? callResolution : 0)) return undefined;
+  const after = afterCall(monitor, Math.min(time, now), call);
+  const deadline = after && deadlineOf(after);
+  if (!after || deadline === undefined) return after;
+  if (isDown(monitor)) return deadline > now ? { ...after, upTime: now } : undefined;
+  return {
+    ...after,
+    startTime: monitor.startTime > time ? monitor.startTime : 0,
+    // The monitor may have been resumed or excused since.
+    expectTime: after.expectTime > now ? after.expectTime : Math.max(after.expectTime, monitor.expectTime),
+  };
+}
+
 /** Throws HEARTBEAT_CRON_INVALID. */
 export function scheduleAfter(before: Schedule, change: HeartbeatChange): Schedule {
   const { periodSeconds = before.periodSeconds, timeZone = before.timeZone } = change;

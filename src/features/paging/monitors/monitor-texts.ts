@@ -13,7 +13,8 @@ export type MonitorChange = 'paused' | 'resumed' | 'deleted';
 /** Of the monitors that a message lists. */
 const maxNames = 20;
 
-export function downText(monitor: HeartbeatRecord): string {
+/** `absentNodes`: the IDs of the nodes whose calls don't reach the store. */
+export function downText(monitor: HeartbeatRecord, absentNodes: readonly string[]): string {
   const { name, cause, downTime, exitCode, log } = monitor;
   const [title, reason] =
     cause === 'failed'
@@ -22,9 +23,18 @@ export function downText(monitor: HeartbeatRecord): string {
   return joined([
     `🔴 ${heading(title, name)}`,
     reason,
+    cause === 'failed' ? '' : absenceText(absentNodes),
     exitCode > 0 ? `Last exit code: ${exitCode}` : '',
     fenced(log),
   ]);
+}
+
+function absenceText(nodeIds: readonly string[]): string {
+  if (nodeIds.length === 0) return '';
+  const names = nodeIds.map(plain).join(', ');
+  return nodeIds.length === 1
+    ? `Holdfast's node ${names} is down or cut off. If the job calls only that node, the job may be fine.`
+    : `Holdfast's nodes ${names} are down or cut off. If the job calls only those nodes, the job may be fine.`;
 }
 
 function missedText({ cause, periodSeconds, cron, timeZone, lastSeenTime }: HeartbeatRecord): string {

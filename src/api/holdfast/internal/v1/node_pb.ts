@@ -16,7 +16,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file holdfast/internal/v1/node.proto.
  */
 export const file_holdfast_internal_v1_node: GenFile = /*@__PURE__*/
-  fileDesc("Ch9ob2xkZmFzdC9pbnRlcm5hbC92MS9ub2RlLnByb3RvEhRob2xkZmFzdC5pbnRlcm5hbC52MSJDCg5HZXROb2RlUmVxdWVzdBINCgVwcm9iZRgBIAEoCBIPCgdsb2dfZW5kGAIgASgIEhEKCXJlYWRpbmVzcxgDIAEoCCKMAgoPR2V0Tm9kZVJlc3BvbnNlEh8KBG5vZGUYASABKAsyES5ob2xkZmFzdC52MS5Ob2RlEioKBWNsb2NrGAIgASgLMhsuaG9sZGZhc3QuaW50ZXJuYWwudjEuQ2xvY2sSNgoIc2V0dGluZ3MYAyABKAsyJC5ob2xkZmFzdC5pbnRlcm5hbC52MS5TZXR0aW5nRGlnZXN0cxItCgdsb2dfZW5kGAQgASgLMhwuaG9sZGZhc3QuaW50ZXJuYWwudjEuTG9nRW5kEhEKCWFubm91bmNlZBgFIAMoCRIyCglyZWFkaW5lc3MYBiABKA4yHy5ob2xkZmFzdC5pbnRlcm5hbC52MS5SZWFkaW5lc3MiFQoTQXNrUmVhZGluZXNzUmVxdWVzdCJKChRBc2tSZWFkaW5lc3NSZXNwb25zZRIyCglyZWFkaW5lc3MYASABKA4yHy5ob2xkZmFzdC5pbnRlcm5hbC52MS5SZWFkaW5lc3MiVwoGTG9nRW5kEgwKBHRlcm0YASABKAQSDQoFaW5kZXgYAiABKAQSHAoPbGFzdF93cml0ZV90aW1lGAMgASgBSACIAQFCEgoQX2xhc3Rfd3JpdGVfdGltZSKUAQoOU2V0dGluZ0RpZ2VzdHMSDgoGa2V5X2lkGAEgASgJEkIKB2RpZ2VzdHMYAiADKAsyMS5ob2xkZmFzdC5pbnRlcm5hbC52MS5TZXR0aW5nRGlnZXN0cy5EaWdlc3RzRW50cnkaLgoMRGlnZXN0c0VudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAEiWQoFQ2xvY2sSEQoJd2FsbF90aW1lGAEgASgBEhkKDHNlcnZpY2VfdGltZRgCIAEoAUgAiAEBEhEKCWNvbmZpcm1lZBgDIAEoCEIPCg1fc2VydmljZV90aW1lIo8BChBTaGFyZUxpdmVSZXF1ZXN0Ei4KB3ByZXNlbnQYASADKAsyHS5ob2xkZmFzdC5pbnRlcm5hbC52MS5QcmVzZW50EiMKBnR5cGluZxgCIAMoCzITLmhvbGRmYXN0LnYxLlR5cGluZxImCgVjYWxscxgDIAMoCzIXLmhvbGRmYXN0LnYxLkNhbGxTaWduYWwiSAoHUHJlc2VudBISCgphY2NvdW50X2lkGAEgASgJEhIKCmFjdGl2ZV9mb3IYAiABKA0SFQoNY29ubmVjdGVkX2ZvchgDIAEoDSITChFTaGFyZUxpdmVSZXNwb25zZSJeChFTdHJlYW1MaXZlUmVxdWVzdBI1CgVzaGFyZRgBIAEoCzImLmhvbGRmYXN0LmludGVybmFsLnYxLlNoYXJlTGl2ZVJlcXVlc3QSEgoKc3RyZWFtX2FnZRgCIAEoASIlChJTdHJlYW1MaXZlUmVzcG9uc2USDwoHbGVhdmluZxgBIAEoCCKjAQoNQ29tbWl0UmVxdWVzdBINCgVub25jZRgBIAEoDBINCgVwcm9vZhgCIAEoDBI2Cgdjb21taXRzGAMgAygLMiUuaG9sZGZhc3QuaW50ZXJuYWwudjEuRm9yd2FyZGVkQ29tbWl0EjwKCm9wZXJhdGlvbnMYBCADKAsyKC5ob2xkZmFzdC5pbnRlcm5hbC52MS5Gb3J3YXJkZWRPcGVyYXRpb24igAEKEkZvcndhcmRlZE9wZXJhdGlvbhIOCgZudW1iZXIYASABKA0SDwoHZXhwaXJlcxgCIAEoARIXCg9jb252ZXJzYXRpb25faWQYAyABKAkSDQoFZXBvY2gYBCABKA0SDgoGdW5zdXJlGAUgASgIEhEKCW9wZXJhdGlvbhgGIAEoCSLVAQoQT3BlcmF0aW9uT3V0Y29tZRIOCgZudW1iZXIYASABKA0SNQoGc3RhdHVzGAIgASgOMiUuaG9sZGZhc3QuaW50ZXJuYWwudjEuT3BlcmF0aW9uU3RhdHVzEg0KBWVwb2NoGAMgASgNEhAKCHJldmlzaW9uGAQgASgDEg4KBnJlc3VsdBgFIAEoCRIOCgZyZWFzb24YBiABKAkSDwoHbWVzc2FnZRgHIAEoCRIYCgtyZXRyeV9kZWxheRgIIAEoDUgAiAEBQg4KDF9yZXRyeV9kZWxheSKkAQoPRm9yd2FyZGVkQ29tbWl0Eg4KBm51bWJlchgBIAEoDRIPCgdleHBpcmVzGAIgASgBEi4KBmNoZWNrcxgDIAMoCzIeLmhvbGRmYXN0LmludGVybmFsLnYxLktleUNoZWNrEi4KBndyaXRlcxgEIAMoCzIeLmhvbGRmYXN0LmludGVybmFsLnYxLktleVdyaXRlEhAKCGNhbl93YWl0GAUgASgIIikKCEtleUNoZWNrEgsKA2tleRgBIAEoDBIQCghyZXZpc2lvbhgCIAEoAyJQCghLZXlXcml0ZRILCgNrZXkYASABKAwSDwoFdmFsdWUYAiABKAxIABINCgNlbmQYAyABKAxIABINCgVlcmFzZRgEIAEoCEIICgZjaGFuZ2Ui5QEKDkNvbW1pdFJlc3BvbnNlEg0KBW5vbmNlGAEgASgMEg0KBXByb29mGAIgASgMEjUKCG91dGNvbWVzGAMgAygLMiMuaG9sZGZhc3QuaW50ZXJuYWwudjEuQ29tbWl0T3V0Y29tZRIPCgdsZWF2aW5nGAQgASgIEg0KBWNsb2NrGAUgASgBEhoKEm9wZXJhdGlvbnNfdmVyc2lvbhgGIAEoDRJCChJvcGVyYXRpb25fb3V0Y29tZXMYByADKAsyJi5ob2xkZmFzdC5pbnRlcm5hbC52MS5PcGVyYXRpb25PdXRjb21lImoKDUNvbW1pdE91dGNvbWUSDgoGbnVtYmVyGAEgASgNEhAKCHJldmlzaW9uGAIgASgDEg0KBWVycm9yGAMgASgJEg8KB21lc3NhZ2UYBCABKAkSFwoPZmFpbGVkX3JldmlzaW9uGAUgASgDIjMKBVBpZWNlEgwKBG5hbWUYASABKAkSDAoEc2l6ZRgCIAEoDRIOCgZoYXNoZXMYAyABKAwiTgoQVGFrZVBpZWNlUmVxdWVzdBIqCgVwaWVjZRgBIAEoCzIbLmhvbGRmYXN0LmludGVybmFsLnYxLlBpZWNlEg4KBmhvbGRlchgCIAEoCSITChFUYWtlUGllY2VSZXNwb25zZSJYChBSZWFkUGllY2VSZXF1ZXN0EioKBXBpZWNlGAEgASgLMhsuaG9sZGZhc3QuaW50ZXJuYWwudjEuUGllY2USDAoEZnJvbRgCIAEoDRIKCgJ0bxgDIAEoDSIhChFSZWFkUGllY2VSZXNwb25zZRIMCgRkYXRhGAEgASgMIiQKE1JlbW92ZVBpZWNlc1JlcXVlc3QSDQoFbmFtZXMYASADKAkiFgoUUmVtb3ZlUGllY2VzUmVzcG9uc2UiUgoQQ2hlY2tSb3dzUmVxdWVzdBIsCgVyZWFkcxgBIAMoCzIdLmhvbGRmYXN0LmludGVybmFsLnYxLlJvd1JlYWQSEAoIcmV2aXNpb24YAiABKAMiQwoHUm93UmVhZBILCgNrZXkYASABKAwSCwoDZW5kGAIgASgMEg0KBWxpbWl0GAMgASgNEg8KB3JldmVyc2UYBCABKAgiNwoRQ2hlY2tSb3dzUmVzcG9uc2USDgoGZGlnZXN0GAEgASgMEhIKCmhhc19kYW1hZ2UYAiABKAgiIwoSU2VhcmNoSW5kZXhSZXF1ZXN0Eg0KBXF1ZXJ5GAEgASgJIiUKE1NlYXJjaEluZGV4UmVzcG9uc2USDgoGYW5zd2VyGAEgASgJIhUKE0dldENhbmRpZGFjeVJlcXVlc3QiugIKFEdldENhbmRpZGFjeVJlc3BvbnNlEhAKCGVsaWdpYmxlGAEgASgIEhUKDWFwcGxpZWRfaW5kZXgYAiABKAQSDwoHdmVyc2lvbhgDIAEoCRIxCglsYXN0X21vdmUYBCABKAsyHi5ob2xkZmFzdC5pbnRlcm5hbC52MS5MYXN0TW92ZRJGCgZ2aXRhbHMYBSADKAsyNi5ob2xkZmFzdC5pbnRlcm5hbC52MS5HZXRDYW5kaWRhY3lSZXNwb25zZS5WaXRhbHNFbnRyeRINCgVzb3VuZBgGIAEoCBINCgVsZWFkcxgHIAEoCBIRCglsZWFkZXJfaWQYCCABKAkSDQoFdW5maXQYCSABKAgaLQoLVml0YWxzRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgBOgI4ASIkCg9DYW1wYWlnblJlcXVlc3QSEQoJbGVhZGVyX2lkGAEgASgJIiQKEENhbXBhaWduUmVzcG9uc2USEAoIcmVwbGFjZWQYASABKAgiIwoQU3RheUFzaWRlUmVxdWVzdBIPCgdzZWNvbmRzGAEgASgNIjoKEVN0YXlBc2lkZVJlc3BvbnNlEhIKCndhc19sZWFkZXIYASABKAgSEQoJbGVhZGVyX2lkGAIgASgJIicKCExhc3RNb3ZlEgsKA2FnZRgBIAEoARIOCgZzdHJlYWsYAiABKA0iOAoUUHJvYmVSYWZ0UG9ydFJlcXVlc3QSDwoHbm9kZV9pZBgBIAEoCRIPCgd0aW1lb3V0GAIgASgNIj0KFVByb2JlUmFmdFBvcnRSZXNwb25zZRIWCglyZWFjaGFibGUYASABKAhIAIgBAUIMCgpfcmVhY2hhYmxlIiMKDldpdG5lc3NSZXF1ZXN0EhEKCXRlc3RpbW9ueRgBIAEoCSI3Cg9XaXRuZXNzUmVzcG9uc2USEQoJdGVzdGltb255GAEgASgJEhEKCXByZXBhcmluZxgCIAEoCCJaCg1UdW5uZWxSZXF1ZXN0EgwKBGhvc3QYASABKAkSDAoEcG9ydBgCIAEoDRINCgVndWFyZBgDIAEoCRIQCghwcm90b2NvbBgEIAEoCRIMCgRkYXRhGAUgASgMIi4KDlR1bm5lbFJlc3BvbnNlEgwKBGRhdGEYASABKAwSDgoGY2xvc2VkGAIgASgIKmkKCVJlYWRpbmVzcxIZChVSRUFESU5FU1NfVU5TUEVDSUZJRUQQABITCg9SRUFESU5FU1NfUkVBRFkQARIVChFSRUFESU5FU1NfV0FJVElORxACEhUKEVJFQURJTkVTU19MRUFWSU5HEAMqqAEKD09wZXJhdGlvblN0YXR1cxIgChxPUEVSQVRJT05fU1RBVFVTX1VOU1BFQ0lGSUVEEAASGQoVT1BFUkFUSU9OX1NUQVRVU19ET05FEAESHAoYT1BFUkFUSU9OX1NUQVRVU19SRUZVU0VEEAISGwoXT1BFUkFUSU9OX1NUQVRVU19GRU5DRUQQAxIdChlPUEVSQVRJT05fU1RBVFVTX0RFQ0xJTkVEEAQyjgwKC05vZGVTZXJ2aWNlElYKB0dldE5vZGUSJC5ob2xkZmFzdC5pbnRlcm5hbC52MS5HZXROb2RlUmVxdWVzdBolLmhvbGRmYXN0LmludGVybmFsLnYxLkdldE5vZGVSZXNwb25zZRJcCglTaGFyZUxpdmUSJi5ob2xkZmFzdC5pbnRlcm5hbC52MS5TaGFyZUxpdmVSZXF1ZXN0GicuaG9sZGZhc3QuaW50ZXJuYWwudjEuU2hhcmVMaXZlUmVzcG9uc2USYwoKU3RyZWFtTGl2ZRInLmhvbGRmYXN0LmludGVybmFsLnYxLlN0cmVhbUxpdmVSZXF1ZXN0GiguaG9sZGZhc3QuaW50ZXJuYWwudjEuU3RyZWFtTGl2ZVJlc3BvbnNlKAEwARJXCgZDb21taXQSIy5ob2xkZmFzdC5pbnRlcm5hbC52MS5Db21taXRSZXF1ZXN0GiQuaG9sZGZhc3QuaW50ZXJuYWwudjEuQ29tbWl0UmVzcG9uc2UoATABElwKCVRha2VQaWVjZRImLmhvbGRmYXN0LmludGVybmFsLnYxLlRha2VQaWVjZVJlcXVlc3QaJy5ob2xkZmFzdC5pbnRlcm5hbC52MS5UYWtlUGllY2VSZXNwb25zZRJeCglSZWFkUGllY2USJi5ob2xkZmFzdC5pbnRlcm5hbC52MS5SZWFkUGllY2VSZXF1ZXN0GicuaG9sZGZhc3QuaW50ZXJuYWwudjEuUmVhZFBpZWNlUmVzcG9uc2UwARJlCgxSZW1vdmVQaWVjZXMSKS5ob2xkZmFzdC5pbnRlcm5hbC52MS5SZW1vdmVQaWVjZXNSZXF1ZXN0GiouaG9sZGZhc3QuaW50ZXJuYWwudjEuUmVtb3ZlUGllY2VzUmVzcG9uc2USXAoJQ2hlY2tSb3dzEiYuaG9sZGZhc3QuaW50ZXJuYWwudjEuQ2hlY2tSb3dzUmVxdWVzdBonLmhvbGRmYXN0LmludGVybmFsLnYxLkNoZWNrUm93c1Jlc3BvbnNlEmIKC1NlYXJjaEluZGV4EiguaG9sZGZhc3QuaW50ZXJuYWwudjEuU2VhcmNoSW5kZXhSZXF1ZXN0GikuaG9sZGZhc3QuaW50ZXJuYWwudjEuU2VhcmNoSW5kZXhSZXNwb25zZRJlCgxHZXRDYW5kaWRhY3kSKS5ob2xkZmFzdC5pbnRlcm5hbC52MS5HZXRDYW5kaWRhY3lSZXF1ZXN0GiouaG9sZGZhc3QuaW50ZXJuYWwudjEuR2V0Q2FuZGlkYWN5UmVzcG9uc2USWQoIQ2FtcGFpZ24SJS5ob2xkZmFzdC5pbnRlcm5hbC52MS5DYW1wYWlnblJlcXVlc3QaJi5ob2xkZmFzdC5pbnRlcm5hbC52MS5DYW1wYWlnblJlc3BvbnNlElwKCVN0YXlBc2lkZRImLmhvbGRmYXN0LmludGVybmFsLnYxLlN0YXlBc2lkZVJlcXVlc3QaJy5ob2xkZmFzdC5pbnRlcm5hbC52MS5TdGF5QXNpZGVSZXNwb25zZRJoCg1Qcm9iZVJhZnRQb3J0EiouaG9sZGZhc3QuaW50ZXJuYWwudjEuUHJvYmVSYWZ0UG9ydFJlcXVlc3QaKy5ob2xkZmFzdC5pbnRlcm5hbC52MS5Qcm9iZVJhZnRQb3J0UmVzcG9uc2USVgoHV2l0bmVzcxIkLmhvbGRmYXN0LmludGVybmFsLnYxLldpdG5lc3NSZXF1ZXN0GiUuaG9sZGZhc3QuaW50ZXJuYWwudjEuV2l0bmVzc1Jlc3BvbnNlEmkKDEFza1JlYWRpbmVzcxIpLmhvbGRmYXN0LmludGVybmFsLnYxLkFza1JlYWRpbmVzc1JlcXVlc3QaKi5ob2xkZmFzdC5pbnRlcm5hbC52MS5Bc2tSZWFkaW5lc3NSZXNwb25zZSgBMAESVwoGVHVubmVsEiMuaG9sZGZhc3QuaW50ZXJuYWwudjEuVHVubmVsUmVxdWVzdBokLmhvbGRmYXN0LmludGVybmFsLnYxLlR1bm5lbFJlc3BvbnNlKAEwAWIGcHJvdG8z", [file_holdfast_v1_cluster, file_holdfast_v1_message]);
+  fileDesc("Ch9ob2xkZmFzdC9pbnRlcm5hbC92MS9ub2RlLnByb3RvEhRob2xkZmFzdC5pbnRlcm5hbC52MSJVCg5HZXROb2RlUmVxdWVzdBINCgVwcm9iZRgBIAEoCBIPCgdsb2dfZW5kGAIgASgIEhEKCXJlYWRpbmVzcxgDIAEoCBIQCghzdG9wcGluZxgEIAEoCCLDAgoPR2V0Tm9kZVJlc3BvbnNlEh8KBG5vZGUYASABKAsyES5ob2xkZmFzdC52MS5Ob2RlEioKBWNsb2NrGAIgASgLMhsuaG9sZGZhc3QuaW50ZXJuYWwudjEuQ2xvY2sSNgoIc2V0dGluZ3MYAyABKAsyJC5ob2xkZmFzdC5pbnRlcm5hbC52MS5TZXR0aW5nRGlnZXN0cxItCgdsb2dfZW5kGAQgASgLMhwuaG9sZGZhc3QuaW50ZXJuYWwudjEuTG9nRW5kEhEKCWFubm91bmNlZBgFIAMoCRIyCglyZWFkaW5lc3MYBiABKA4yHy5ob2xkZmFzdC5pbnRlcm5hbC52MS5SZWFkaW5lc3MSNQoIbW9uaXRvcnMYByABKAsyIy5ob2xkZmFzdC5pbnRlcm5hbC52MS5Nb25pdG9yUmVwb3J0Im8KDU1vbml0b3JSZXBvcnQSHAoPYXZhaWxhYmxlX3NpbmNlGAEgASgBSACIAQESGgoNcmVmdXNlZF9zaW5jZRgCIAEoAUgBiAEBQhIKEF9hdmFpbGFibGVfc2luY2VCEAoOX3JlZnVzZWRfc2luY2UiFQoTQXNrUmVhZGluZXNzUmVxdWVzdCJKChRBc2tSZWFkaW5lc3NSZXNwb25zZRIyCglyZWFkaW5lc3MYASABKA4yHy5ob2xkZmFzdC5pbnRlcm5hbC52MS5SZWFkaW5lc3MiVwoGTG9nRW5kEgwKBHRlcm0YASABKAQSDQoFaW5kZXgYAiABKAQSHAoPbGFzdF93cml0ZV90aW1lGAMgASgBSACIAQFCEgoQX2xhc3Rfd3JpdGVfdGltZSKUAQoOU2V0dGluZ0RpZ2VzdHMSDgoGa2V5X2lkGAEgASgJEkIKB2RpZ2VzdHMYAiADKAsyMS5ob2xkZmFzdC5pbnRlcm5hbC52MS5TZXR0aW5nRGlnZXN0cy5EaWdlc3RzRW50cnkaLgoMRGlnZXN0c0VudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAEiWQoFQ2xvY2sSEQoJd2FsbF90aW1lGAEgASgBEhkKDHNlcnZpY2VfdGltZRgCIAEoAUgAiAEBEhEKCWNvbmZpcm1lZBgDIAEoCEIPCg1fc2VydmljZV90aW1lIo8BChBTaGFyZUxpdmVSZXF1ZXN0Ei4KB3ByZXNlbnQYASADKAsyHS5ob2xkZmFzdC5pbnRlcm5hbC52MS5QcmVzZW50EiMKBnR5cGluZxgCIAMoCzITLmhvbGRmYXN0LnYxLlR5cGluZxImCgVjYWxscxgDIAMoCzIXLmhvbGRmYXN0LnYxLkNhbGxTaWduYWwiSAoHUHJlc2VudBISCgphY2NvdW50X2lkGAEgASgJEhIKCmFjdGl2ZV9mb3IYAiABKA0SFQoNY29ubmVjdGVkX2ZvchgDIAEoDSITChFTaGFyZUxpdmVSZXNwb25zZSJeChFTdHJlYW1MaXZlUmVxdWVzdBI1CgVzaGFyZRgBIAEoCzImLmhvbGRmYXN0LmludGVybmFsLnYxLlNoYXJlTGl2ZVJlcXVlc3QSEgoKc3RyZWFtX2FnZRgCIAEoASIlChJTdHJlYW1MaXZlUmVzcG9uc2USDwoHbGVhdmluZxgBIAEoCCKjAQoNQ29tbWl0UmVxdWVzdBINCgVub25jZRgBIAEoDBINCgVwcm9vZhgCIAEoDBI2Cgdjb21taXRzGAMgAygLMiUuaG9sZGZhc3QuaW50ZXJuYWwudjEuRm9yd2FyZGVkQ29tbWl0EjwKCm9wZXJhdGlvbnMYBCADKAsyKC5ob2xkZmFzdC5pbnRlcm5hbC52MS5Gb3J3YXJkZWRPcGVyYXRpb24igAEKEkZvcndhcmRlZE9wZXJhdGlvbhIOCgZudW1iZXIYASABKA0SDwoHZXhwaXJlcxgCIAEoARIXCg9jb252ZXJzYXRpb25faWQYAyABKAkSDQoFZXBvY2gYBCABKA0SDgoGdW5zdXJlGAUgASgIEhEKCW9wZXJhdGlvbhgGIAEoCSLVAQoQT3BlcmF0aW9uT3V0Y29tZRIOCgZudW1iZXIYASABKA0SNQoGc3RhdHVzGAIgASgOMiUuaG9sZGZhc3QuaW50ZXJuYWwudjEuT3BlcmF0aW9uU3RhdHVzEg0KBWVwb2NoGAMgASgNEhAKCHJldmlzaW9uGAQgASgDEg4KBnJlc3VsdBgFIAEoCRIOCgZyZWFzb24YBiABKAkSDwoHbWVzc2FnZRgHIAEoCRIYCgtyZXRyeV9kZWxheRgIIAEoDUgAiAEBQg4KDF9yZXRyeV9kZWxheSKkAQoPRm9yd2FyZGVkQ29tbWl0Eg4KBm51bWJlchgBIAEoDRIPCgdleHBpcmVzGAIgASgBEi4KBmNoZWNrcxgDIAMoCzIeLmhvbGRmYXN0LmludGVybmFsLnYxLktleUNoZWNrEi4KBndyaXRlcxgEIAMoCzIeLmhvbGRmYXN0LmludGVybmFsLnYxLktleVdyaXRlEhAKCGNhbl93YWl0GAUgASgIIikKCEtleUNoZWNrEgsKA2tleRgBIAEoDBIQCghyZXZpc2lvbhgCIAEoAyJQCghLZXlXcml0ZRILCgNrZXkYASABKAwSDwoFdmFsdWUYAiABKAxIABINCgNlbmQYAyABKAxIABINCgVlcmFzZRgEIAEoCEIICgZjaGFuZ2Ui5QEKDkNvbW1pdFJlc3BvbnNlEg0KBW5vbmNlGAEgASgMEg0KBXByb29mGAIgASgMEjUKCG91dGNvbWVzGAMgAygLMiMuaG9sZGZhc3QuaW50ZXJuYWwudjEuQ29tbWl0T3V0Y29tZRIPCgdsZWF2aW5nGAQgASgIEg0KBWNsb2NrGAUgASgBEhoKEm9wZXJhdGlvbnNfdmVyc2lvbhgGIAEoDRJCChJvcGVyYXRpb25fb3V0Y29tZXMYByADKAsyJi5ob2xkZmFzdC5pbnRlcm5hbC52MS5PcGVyYXRpb25PdXRjb21lImoKDUNvbW1pdE91dGNvbWUSDgoGbnVtYmVyGAEgASgNEhAKCHJldmlzaW9uGAIgASgDEg0KBWVycm9yGAMgASgJEg8KB21lc3NhZ2UYBCABKAkSFwoPZmFpbGVkX3JldmlzaW9uGAUgASgDIjMKBVBpZWNlEgwKBG5hbWUYASABKAkSDAoEc2l6ZRgCIAEoDRIOCgZoYXNoZXMYAyABKAwiTgoQVGFrZVBpZWNlUmVxdWVzdBIqCgVwaWVjZRgBIAEoCzIbLmhvbGRmYXN0LmludGVybmFsLnYxLlBpZWNlEg4KBmhvbGRlchgCIAEoCSITChFUYWtlUGllY2VSZXNwb25zZSJYChBSZWFkUGllY2VSZXF1ZXN0EioKBXBpZWNlGAEgASgLMhsuaG9sZGZhc3QuaW50ZXJuYWwudjEuUGllY2USDAoEZnJvbRgCIAEoDRIKCgJ0bxgDIAEoDSIhChFSZWFkUGllY2VSZXNwb25zZRIMCgRkYXRhGAEgASgMIiQKE1JlbW92ZVBpZWNlc1JlcXVlc3QSDQoFbmFtZXMYASADKAkiFgoUUmVtb3ZlUGllY2VzUmVzcG9uc2UiUgoQQ2hlY2tSb3dzUmVxdWVzdBIsCgVyZWFkcxgBIAMoCzIdLmhvbGRmYXN0LmludGVybmFsLnYxLlJvd1JlYWQSEAoIcmV2aXNpb24YAiABKAMiQwoHUm93UmVhZBILCgNrZXkYASABKAwSCwoDZW5kGAIgASgMEg0KBWxpbWl0GAMgASgNEg8KB3JldmVyc2UYBCABKAgiNwoRQ2hlY2tSb3dzUmVzcG9uc2USDgoGZGlnZXN0GAEgASgMEhIKCmhhc19kYW1hZ2UYAiABKAgiIwoSU2VhcmNoSW5kZXhSZXF1ZXN0Eg0KBXF1ZXJ5GAEgASgJIiUKE1NlYXJjaEluZGV4UmVzcG9uc2USDgoGYW5zd2VyGAEgASgJIhUKE0dldENhbmRpZGFjeVJlcXVlc3QiugIKFEdldENhbmRpZGFjeVJlc3BvbnNlEhAKCGVsaWdpYmxlGAEgASgIEhUKDWFwcGxpZWRfaW5kZXgYAiABKAQSDwoHdmVyc2lvbhgDIAEoCRIxCglsYXN0X21vdmUYBCABKAsyHi5ob2xkZmFzdC5pbnRlcm5hbC52MS5MYXN0TW92ZRJGCgZ2aXRhbHMYBSADKAsyNi5ob2xkZmFzdC5pbnRlcm5hbC52MS5HZXRDYW5kaWRhY3lSZXNwb25zZS5WaXRhbHNFbnRyeRINCgVzb3VuZBgGIAEoCBINCgVsZWFkcxgHIAEoCBIRCglsZWFkZXJfaWQYCCABKAkSDQoFdW5maXQYCSABKAgaLQoLVml0YWxzRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgBOgI4ASIkCg9DYW1wYWlnblJlcXVlc3QSEQoJbGVhZGVyX2lkGAEgASgJIiQKEENhbXBhaWduUmVzcG9uc2USEAoIcmVwbGFjZWQYASABKAgiIwoQU3RheUFzaWRlUmVxdWVzdBIPCgdzZWNvbmRzGAEgASgNIjoKEVN0YXlBc2lkZVJlc3BvbnNlEhIKCndhc19sZWFkZXIYASABKAgSEQoJbGVhZGVyX2lkGAIgASgJIicKCExhc3RNb3ZlEgsKA2FnZRgBIAEoARIOCgZzdHJlYWsYAiABKA0iOAoUUHJvYmVSYWZ0UG9ydFJlcXVlc3QSDwoHbm9kZV9pZBgBIAEoCRIPCgd0aW1lb3V0GAIgASgNIj0KFVByb2JlUmFmdFBvcnRSZXNwb25zZRIWCglyZWFjaGFibGUYASABKAhIAIgBAUIMCgpfcmVhY2hhYmxlIiMKDldpdG5lc3NSZXF1ZXN0EhEKCXRlc3RpbW9ueRgBIAEoCSI3Cg9XaXRuZXNzUmVzcG9uc2USEQoJdGVzdGltb255GAEgASgJEhEKCXByZXBhcmluZxgCIAEoCCJaCg1UdW5uZWxSZXF1ZXN0EgwKBGhvc3QYASABKAkSDAoEcG9ydBgCIAEoDRINCgVndWFyZBgDIAEoCRIQCghwcm90b2NvbBgEIAEoCRIMCgRkYXRhGAUgASgMIi4KDlR1bm5lbFJlc3BvbnNlEgwKBGRhdGEYASABKAwSDgoGY2xvc2VkGAIgASgIKmkKCVJlYWRpbmVzcxIZChVSRUFESU5FU1NfVU5TUEVDSUZJRUQQABITCg9SRUFESU5FU1NfUkVBRFkQARIVChFSRUFESU5FU1NfV0FJVElORxACEhUKEVJFQURJTkVTU19MRUFWSU5HEAMqqAEKD09wZXJhdGlvblN0YXR1cxIgChxPUEVSQVRJT05fU1RBVFVTX1VOU1BFQ0lGSUVEEAASGQoVT1BFUkFUSU9OX1NUQVRVU19ET05FEAESHAoYT1BFUkFUSU9OX1NUQVRVU19SRUZVU0VEEAISGwoXT1BFUkFUSU9OX1NUQVRVU19GRU5DRUQQAxIdChlPUEVSQVRJT05fU1RBVFVTX0RFQ0xJTkVEEAQyjgwKC05vZGVTZXJ2aWNlElYKB0dldE5vZGUSJC5ob2xkZmFzdC5pbnRlcm5hbC52MS5HZXROb2RlUmVxdWVzdBolLmhvbGRmYXN0LmludGVybmFsLnYxLkdldE5vZGVSZXNwb25zZRJcCglTaGFyZUxpdmUSJi5ob2xkZmFzdC5pbnRlcm5hbC52MS5TaGFyZUxpdmVSZXF1ZXN0GicuaG9sZGZhc3QuaW50ZXJuYWwudjEuU2hhcmVMaXZlUmVzcG9uc2USYwoKU3RyZWFtTGl2ZRInLmhvbGRmYXN0LmludGVybmFsLnYxLlN0cmVhbUxpdmVSZXF1ZXN0GiguaG9sZGZhc3QuaW50ZXJuYWwudjEuU3RyZWFtTGl2ZVJlc3BvbnNlKAEwARJXCgZDb21taXQSIy5ob2xkZmFzdC5pbnRlcm5hbC52MS5Db21taXRSZXF1ZXN0GiQuaG9sZGZhc3QuaW50ZXJuYWwudjEuQ29tbWl0UmVzcG9uc2UoATABElwKCVRha2VQaWVjZRImLmhvbGRmYXN0LmludGVybmFsLnYxLlRha2VQaWVjZVJlcXVlc3QaJy5ob2xkZmFzdC5pbnRlcm5hbC52MS5UYWtlUGllY2VSZXNwb25zZRJeCglSZWFkUGllY2USJi5ob2xkZmFzdC5pbnRlcm5hbC52MS5SZWFkUGllY2VSZXF1ZXN0GicuaG9sZGZhc3QuaW50ZXJuYWwudjEuUmVhZFBpZWNlUmVzcG9uc2UwARJlCgxSZW1vdmVQaWVjZXMSKS5ob2xkZmFzdC5pbnRlcm5hbC52MS5SZW1vdmVQaWVjZXNSZXF1ZXN0GiouaG9sZGZhc3QuaW50ZXJuYWwudjEuUmVtb3ZlUGllY2VzUmVzcG9uc2USXAoJQ2hlY2tSb3dzEiYuaG9sZGZhc3QuaW50ZXJuYWwudjEuQ2hlY2tSb3dzUmVxdWVzdBonLmhvbGRmYXN0LmludGVybmFsLnYxLkNoZWNrUm93c1Jlc3BvbnNlEmIKC1NlYXJjaEluZGV4EiguaG9sZGZhc3QuaW50ZXJuYWwudjEuU2VhcmNoSW5kZXhSZXF1ZXN0GikuaG9sZGZhc3QuaW50ZXJuYWwudjEuU2VhcmNoSW5kZXhSZXNwb25zZRJlCgxHZXRDYW5kaWRhY3kSKS5ob2xkZmFzdC5pbnRlcm5hbC52MS5HZXRDYW5kaWRhY3lSZXF1ZXN0GiouaG9sZGZhc3QuaW50ZXJuYWwudjEuR2V0Q2FuZGlkYWN5UmVzcG9uc2USWQoIQ2FtcGFpZ24SJS5ob2xkZmFzdC5pbnRlcm5hbC52MS5DYW1wYWlnblJlcXVlc3QaJi5ob2xkZmFzdC5pbnRlcm5hbC52MS5DYW1wYWlnblJlc3BvbnNlElwKCVN0YXlBc2lkZRImLmhvbGRmYXN0LmludGVybmFsLnYxLlN0YXlBc2lkZVJlcXVlc3QaJy5ob2xkZmFzdC5pbnRlcm5hbC52MS5TdGF5QXNpZGVSZXNwb25zZRJoCg1Qcm9iZVJhZnRQb3J0EiouaG9sZGZhc3QuaW50ZXJuYWwudjEuUHJvYmVSYWZ0UG9ydFJlcXVlc3QaKy5ob2xkZmFzdC5pbnRlcm5hbC52MS5Qcm9iZVJhZnRQb3J0UmVzcG9uc2USVgoHV2l0bmVzcxIkLmhvbGRmYXN0LmludGVybmFsLnYxLldpdG5lc3NSZXF1ZXN0GiUuaG9sZGZhc3QuaW50ZXJuYWwudjEuV2l0bmVzc1Jlc3BvbnNlEmkKDEFza1JlYWRpbmVzcxIpLmhvbGRmYXN0LmludGVybmFsLnYxLkFza1JlYWRpbmVzc1JlcXVlc3QaKi5ob2xkZmFzdC5pbnRlcm5hbC52MS5Bc2tSZWFkaW5lc3NSZXNwb25zZSgBMAESVwoGVHVubmVsEiMuaG9sZGZhc3QuaW50ZXJuYWwudjEuVHVubmVsUmVxdWVzdBokLmhvbGRmYXN0LmludGVybmFsLnYxLlR1bm5lbFJlc3BvbnNlKAEwAWIGcHJvdG8z", [file_holdfast_v1_cluster, file_holdfast_v1_message]);
 
 /**
  * @generated from message holdfast.internal.v1.GetNodeRequest
@@ -42,6 +42,13 @@ export type GetNodeRequest = Message<"holdfast.internal.v1.GetNodeRequest"> & {
    * @generated from field: bool readiness = 3;
    */
   readiness: boolean;
+
+  /**
+   * With readiness: the caller has closed its ports, and is shutting down. Nodes up to 0.6.0 ignore this.
+   *
+   * @generated from field: bool stopping = 4;
+   */
+  stopping: boolean;
 };
 
 /**
@@ -94,6 +101,13 @@ export type GetNodeResponse = Message<"holdfast.internal.v1.GetNodeResponse"> & 
    * @generated from field: holdfast.internal.v1.Readiness readiness = 6;
    */
   readiness: Readiness;
+
+  /**
+   * Only for a probe. Nodes up to 0.6.0 lack it.
+   *
+   * @generated from field: holdfast.internal.v1.MonitorReport monitors = 7;
+   */
+  monitors?: MonitorReport | undefined;
 };
 
 /**
@@ -102,6 +116,34 @@ export type GetNodeResponse = Message<"holdfast.internal.v1.GetNodeResponse"> & 
  */
 export const GetNodeResponseSchema: GenMessage<GetNodeResponse> = /*@__PURE__*/
   messageDesc(file_holdfast_internal_v1_node, 1);
+
+/**
+ * What a node knows about calls to heartbeat monitors. Times are milliseconds since 1970.
+ *
+ * @generated from message holdfast.internal.v1.MonitorReport
+ */
+export type MonitorReport = Message<"holdfast.internal.v1.MonitorReport"> & {
+  /**
+   * Since when at least one node has been ready at every moment. Missing while this node isn't.
+   *
+   * @generated from field: optional double available_since = 1;
+   */
+  availableSince?: number | undefined;
+
+  /**
+   * Since when the node has had refused calls that it still has to store.
+   *
+   * @generated from field: optional double refused_since = 2;
+   */
+  refusedSince?: number | undefined;
+};
+
+/**
+ * Describes the message holdfast.internal.v1.MonitorReport.
+ * Use `create(MonitorReportSchema)` to create a new message.
+ */
+export const MonitorReportSchema: GenMessage<MonitorReport> = /*@__PURE__*/
+  messageDesc(file_holdfast_internal_v1_node, 2);
 
 /**
  * @generated from message holdfast.internal.v1.AskReadinessRequest
@@ -114,7 +156,7 @@ export type AskReadinessRequest = Message<"holdfast.internal.v1.AskReadinessRequ
  * Use `create(AskReadinessRequestSchema)` to create a new message.
  */
 export const AskReadinessRequestSchema: GenMessage<AskReadinessRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 2);
+  messageDesc(file_holdfast_internal_v1_node, 3);
 
 /**
  * @generated from message holdfast.internal.v1.AskReadinessResponse
@@ -131,7 +173,7 @@ export type AskReadinessResponse = Message<"holdfast.internal.v1.AskReadinessRes
  * Use `create(AskReadinessResponseSchema)` to create a new message.
  */
 export const AskReadinessResponseSchema: GenMessage<AskReadinessResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 3);
+  messageDesc(file_holdfast_internal_v1_node, 4);
 
 /**
  * The last entry of a member's Raft log, committed or not.
@@ -162,7 +204,7 @@ export type LogEnd = Message<"holdfast.internal.v1.LogEnd"> & {
  * Use `create(LogEndSchema)` to create a new message.
  */
 export const LogEndSchema: GenMessage<LogEnd> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 4);
+  messageDesc(file_holdfast_internal_v1_node, 5);
 
 /**
  * HMACs of the settings that should be equal on all nodes, with the nodes' second secret as the key.
@@ -190,7 +232,7 @@ export type SettingDigests = Message<"holdfast.internal.v1.SettingDigests"> & {
  * Use `create(SettingDigestsSchema)` to create a new message.
  */
 export const SettingDigestsSchema: GenMessage<SettingDigests> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 5);
+  messageDesc(file_holdfast_internal_v1_node, 6);
 
 /**
  * Times are milliseconds since 1970.
@@ -225,7 +267,7 @@ export type Clock = Message<"holdfast.internal.v1.Clock"> & {
  * Use `create(ClockSchema)` to create a new message.
  */
 export const ClockSchema: GenMessage<Clock> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 6);
+  messageDesc(file_holdfast_internal_v1_node, 7);
 
 /**
  * Times are milliseconds from now on, since clocks differ.
@@ -254,7 +296,7 @@ export type ShareLiveRequest = Message<"holdfast.internal.v1.ShareLiveRequest"> 
  * Use `create(ShareLiveRequestSchema)` to create a new message.
  */
 export const ShareLiveRequestSchema: GenMessage<ShareLiveRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 7);
+  messageDesc(file_holdfast_internal_v1_node, 8);
 
 /**
  * @generated from message holdfast.internal.v1.Present
@@ -281,7 +323,7 @@ export type Present = Message<"holdfast.internal.v1.Present"> & {
  * Use `create(PresentSchema)` to create a new message.
  */
 export const PresentSchema: GenMessage<Present> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 8);
+  messageDesc(file_holdfast_internal_v1_node, 9);
 
 /**
  * @generated from message holdfast.internal.v1.ShareLiveResponse
@@ -294,7 +336,7 @@ export type ShareLiveResponse = Message<"holdfast.internal.v1.ShareLiveResponse"
  * Use `create(ShareLiveResponseSchema)` to create a new message.
  */
 export const ShareLiveResponseSchema: GenMessage<ShareLiveResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 9);
+  messageDesc(file_holdfast_internal_v1_node, 10);
 
 /**
  * @generated from message holdfast.internal.v1.StreamLiveRequest
@@ -318,7 +360,7 @@ export type StreamLiveRequest = Message<"holdfast.internal.v1.StreamLiveRequest"
  * Use `create(StreamLiveRequestSchema)` to create a new message.
  */
 export const StreamLiveRequestSchema: GenMessage<StreamLiveRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 10);
+  messageDesc(file_holdfast_internal_v1_node, 11);
 
 /**
  * @generated from message holdfast.internal.v1.StreamLiveResponse
@@ -337,7 +379,7 @@ export type StreamLiveResponse = Message<"holdfast.internal.v1.StreamLiveRespons
  * Use `create(StreamLiveResponseSchema)` to create a new message.
  */
 export const StreamLiveResponseSchema: GenMessage<StreamLiveResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 11);
+  messageDesc(file_holdfast_internal_v1_node, 12);
 
 /**
  * @generated from message holdfast.internal.v1.CommitRequest
@@ -377,7 +419,7 @@ export type CommitRequest = Message<"holdfast.internal.v1.CommitRequest"> & {
  * Use `create(CommitRequestSchema)` to create a new message.
  */
 export const CommitRequestSchema: GenMessage<CommitRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 12);
+  messageDesc(file_holdfast_internal_v1_node, 13);
 
 /**
  * A change to a conversation, which the other node authorises, orders and commits.
@@ -429,7 +471,7 @@ export type ForwardedOperation = Message<"holdfast.internal.v1.ForwardedOperatio
  * Use `create(ForwardedOperationSchema)` to create a new message.
  */
 export const ForwardedOperationSchema: GenMessage<ForwardedOperation> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 13);
+  messageDesc(file_holdfast_internal_v1_node, 14);
 
 /**
  * @generated from message holdfast.internal.v1.OperationOutcome
@@ -489,7 +531,7 @@ export type OperationOutcome = Message<"holdfast.internal.v1.OperationOutcome"> 
  * Use `create(OperationOutcomeSchema)` to create a new message.
  */
 export const OperationOutcomeSchema: GenMessage<OperationOutcome> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 14);
+  messageDesc(file_holdfast_internal_v1_node, 15);
 
 /**
  * @generated from message holdfast.internal.v1.ForwardedCommit
@@ -533,7 +575,7 @@ export type ForwardedCommit = Message<"holdfast.internal.v1.ForwardedCommit"> & 
  * Use `create(ForwardedCommitSchema)` to create a new message.
  */
 export const ForwardedCommitSchema: GenMessage<ForwardedCommit> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 15);
+  messageDesc(file_holdfast_internal_v1_node, 16);
 
 /**
  * @generated from message holdfast.internal.v1.KeyCheck
@@ -557,7 +599,7 @@ export type KeyCheck = Message<"holdfast.internal.v1.KeyCheck"> & {
  * Use `create(KeyCheckSchema)` to create a new message.
  */
 export const KeyCheckSchema: GenMessage<KeyCheck> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 16);
+  messageDesc(file_holdfast_internal_v1_node, 17);
 
 /**
  * @generated from message holdfast.internal.v1.KeyWrite
@@ -606,7 +648,7 @@ export type KeyWrite = Message<"holdfast.internal.v1.KeyWrite"> & {
  * Use `create(KeyWriteSchema)` to create a new message.
  */
 export const KeyWriteSchema: GenMessage<KeyWrite> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 17);
+  messageDesc(file_holdfast_internal_v1_node, 18);
 
 /**
  * @generated from message holdfast.internal.v1.CommitResponse
@@ -661,7 +703,7 @@ export type CommitResponse = Message<"holdfast.internal.v1.CommitResponse"> & {
  * Use `create(CommitResponseSchema)` to create a new message.
  */
 export const CommitResponseSchema: GenMessage<CommitResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 18);
+  messageDesc(file_holdfast_internal_v1_node, 19);
 
 /**
  * @generated from message holdfast.internal.v1.CommitOutcome
@@ -704,7 +746,7 @@ export type CommitOutcome = Message<"holdfast.internal.v1.CommitOutcome"> & {
  * Use `create(CommitOutcomeSchema)` to create a new message.
  */
 export const CommitOutcomeSchema: GenMessage<CommitOutcome> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 19);
+  messageDesc(file_holdfast_internal_v1_node, 20);
 
 /**
  * @generated from message holdfast.internal.v1.Piece
@@ -733,7 +775,7 @@ export type Piece = Message<"holdfast.internal.v1.Piece"> & {
  * Use `create(PieceSchema)` to create a new message.
  */
 export const PieceSchema: GenMessage<Piece> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 20);
+  messageDesc(file_holdfast_internal_v1_node, 21);
 
 /**
  * @generated from message holdfast.internal.v1.TakePieceRequest
@@ -757,7 +799,7 @@ export type TakePieceRequest = Message<"holdfast.internal.v1.TakePieceRequest"> 
  * Use `create(TakePieceRequestSchema)` to create a new message.
  */
 export const TakePieceRequestSchema: GenMessage<TakePieceRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 21);
+  messageDesc(file_holdfast_internal_v1_node, 22);
 
 /**
  * @generated from message holdfast.internal.v1.TakePieceResponse
@@ -770,7 +812,7 @@ export type TakePieceResponse = Message<"holdfast.internal.v1.TakePieceResponse"
  * Use `create(TakePieceResponseSchema)` to create a new message.
  */
 export const TakePieceResponseSchema: GenMessage<TakePieceResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 22);
+  messageDesc(file_holdfast_internal_v1_node, 23);
 
 /**
  * @generated from message holdfast.internal.v1.ReadPieceRequest
@@ -799,7 +841,7 @@ export type ReadPieceRequest = Message<"holdfast.internal.v1.ReadPieceRequest"> 
  * Use `create(ReadPieceRequestSchema)` to create a new message.
  */
 export const ReadPieceRequestSchema: GenMessage<ReadPieceRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 23);
+  messageDesc(file_holdfast_internal_v1_node, 24);
 
 /**
  * @generated from message holdfast.internal.v1.ReadPieceResponse
@@ -816,7 +858,7 @@ export type ReadPieceResponse = Message<"holdfast.internal.v1.ReadPieceResponse"
  * Use `create(ReadPieceResponseSchema)` to create a new message.
  */
 export const ReadPieceResponseSchema: GenMessage<ReadPieceResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 24);
+  messageDesc(file_holdfast_internal_v1_node, 25);
 
 /**
  * @generated from message holdfast.internal.v1.RemovePiecesRequest
@@ -833,7 +875,7 @@ export type RemovePiecesRequest = Message<"holdfast.internal.v1.RemovePiecesRequ
  * Use `create(RemovePiecesRequestSchema)` to create a new message.
  */
 export const RemovePiecesRequestSchema: GenMessage<RemovePiecesRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 25);
+  messageDesc(file_holdfast_internal_v1_node, 26);
 
 /**
  * @generated from message holdfast.internal.v1.RemovePiecesResponse
@@ -846,7 +888,7 @@ export type RemovePiecesResponse = Message<"holdfast.internal.v1.RemovePiecesRes
  * Use `create(RemovePiecesResponseSchema)` to create a new message.
  */
 export const RemovePiecesResponseSchema: GenMessage<RemovePiecesResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 26);
+  messageDesc(file_holdfast_internal_v1_node, 27);
 
 /**
  * @generated from message holdfast.internal.v1.CheckRowsRequest
@@ -870,7 +912,7 @@ export type CheckRowsRequest = Message<"holdfast.internal.v1.CheckRowsRequest"> 
  * Use `create(CheckRowsRequestSchema)` to create a new message.
  */
 export const CheckRowsRequestSchema: GenMessage<CheckRowsRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 27);
+  messageDesc(file_holdfast_internal_v1_node, 28);
 
 /**
  * @generated from message holdfast.internal.v1.RowRead
@@ -908,7 +950,7 @@ export type RowRead = Message<"holdfast.internal.v1.RowRead"> & {
  * Use `create(RowReadSchema)` to create a new message.
  */
 export const RowReadSchema: GenMessage<RowRead> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 28);
+  messageDesc(file_holdfast_internal_v1_node, 29);
 
 /**
  * @generated from message holdfast.internal.v1.CheckRowsResponse
@@ -934,7 +976,7 @@ export type CheckRowsResponse = Message<"holdfast.internal.v1.CheckRowsResponse"
  * Use `create(CheckRowsResponseSchema)` to create a new message.
  */
 export const CheckRowsResponseSchema: GenMessage<CheckRowsResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 29);
+  messageDesc(file_holdfast_internal_v1_node, 30);
 
 /**
  * @generated from message holdfast.internal.v1.SearchIndexRequest
@@ -953,7 +995,7 @@ export type SearchIndexRequest = Message<"holdfast.internal.v1.SearchIndexReques
  * Use `create(SearchIndexRequestSchema)` to create a new message.
  */
 export const SearchIndexRequestSchema: GenMessage<SearchIndexRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 30);
+  messageDesc(file_holdfast_internal_v1_node, 31);
 
 /**
  * @generated from message holdfast.internal.v1.SearchIndexResponse
@@ -972,7 +1014,7 @@ export type SearchIndexResponse = Message<"holdfast.internal.v1.SearchIndexRespo
  * Use `create(SearchIndexResponseSchema)` to create a new message.
  */
 export const SearchIndexResponseSchema: GenMessage<SearchIndexResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 31);
+  messageDesc(file_holdfast_internal_v1_node, 32);
 
 /**
  * @generated from message holdfast.internal.v1.GetCandidacyRequest
@@ -985,7 +1027,7 @@ export type GetCandidacyRequest = Message<"holdfast.internal.v1.GetCandidacyRequ
  * Use `create(GetCandidacyRequestSchema)` to create a new message.
  */
 export const GetCandidacyRequestSchema: GenMessage<GetCandidacyRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 32);
+  messageDesc(file_holdfast_internal_v1_node, 33);
 
 /**
  * @generated from message holdfast.internal.v1.GetCandidacyResponse
@@ -1059,7 +1101,7 @@ export type GetCandidacyResponse = Message<"holdfast.internal.v1.GetCandidacyRes
  * Use `create(GetCandidacyResponseSchema)` to create a new message.
  */
 export const GetCandidacyResponseSchema: GenMessage<GetCandidacyResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 33);
+  messageDesc(file_holdfast_internal_v1_node, 34);
 
 /**
  * @generated from message holdfast.internal.v1.CampaignRequest
@@ -1078,7 +1120,7 @@ export type CampaignRequest = Message<"holdfast.internal.v1.CampaignRequest"> & 
  * Use `create(CampaignRequestSchema)` to create a new message.
  */
 export const CampaignRequestSchema: GenMessage<CampaignRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 34);
+  messageDesc(file_holdfast_internal_v1_node, 35);
 
 /**
  * @generated from message holdfast.internal.v1.CampaignResponse
@@ -1097,7 +1139,7 @@ export type CampaignResponse = Message<"holdfast.internal.v1.CampaignResponse"> 
  * Use `create(CampaignResponseSchema)` to create a new message.
  */
 export const CampaignResponseSchema: GenMessage<CampaignResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 35);
+  messageDesc(file_holdfast_internal_v1_node, 36);
 
 /**
  * @generated from message holdfast.internal.v1.StayAsideRequest
@@ -1114,7 +1156,7 @@ export type StayAsideRequest = Message<"holdfast.internal.v1.StayAsideRequest"> 
  * Use `create(StayAsideRequestSchema)` to create a new message.
  */
 export const StayAsideRequestSchema: GenMessage<StayAsideRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 36);
+  messageDesc(file_holdfast_internal_v1_node, 37);
 
 /**
  * @generated from message holdfast.internal.v1.StayAsideResponse
@@ -1138,7 +1180,7 @@ export type StayAsideResponse = Message<"holdfast.internal.v1.StayAsideResponse"
  * Use `create(StayAsideResponseSchema)` to create a new message.
  */
 export const StayAsideResponseSchema: GenMessage<StayAsideResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 37);
+  messageDesc(file_holdfast_internal_v1_node, 38);
 
 /**
  * The last attempt to move leadership nearer to the majority.
@@ -1166,7 +1208,7 @@ export type LastMove = Message<"holdfast.internal.v1.LastMove"> & {
  * Use `create(LastMoveSchema)` to create a new message.
  */
 export const LastMoveSchema: GenMessage<LastMove> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 38);
+  messageDesc(file_holdfast_internal_v1_node, 39);
 
 /**
  * @generated from message holdfast.internal.v1.ProbeRaftPortRequest
@@ -1190,7 +1232,7 @@ export type ProbeRaftPortRequest = Message<"holdfast.internal.v1.ProbeRaftPortRe
  * Use `create(ProbeRaftPortRequestSchema)` to create a new message.
  */
 export const ProbeRaftPortRequestSchema: GenMessage<ProbeRaftPortRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 39);
+  messageDesc(file_holdfast_internal_v1_node, 40);
 
 /**
  * @generated from message holdfast.internal.v1.ProbeRaftPortResponse
@@ -1209,7 +1251,7 @@ export type ProbeRaftPortResponse = Message<"holdfast.internal.v1.ProbeRaftPortR
  * Use `create(ProbeRaftPortResponseSchema)` to create a new message.
  */
 export const ProbeRaftPortResponseSchema: GenMessage<ProbeRaftPortResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 40);
+  messageDesc(file_holdfast_internal_v1_node, 41);
 
 /**
  * @generated from message holdfast.internal.v1.WitnessRequest
@@ -1228,7 +1270,7 @@ export type WitnessRequest = Message<"holdfast.internal.v1.WitnessRequest"> & {
  * Use `create(WitnessRequestSchema)` to create a new message.
  */
 export const WitnessRequestSchema: GenMessage<WitnessRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 41);
+  messageDesc(file_holdfast_internal_v1_node, 42);
 
 /**
  * @generated from message holdfast.internal.v1.WitnessResponse
@@ -1254,7 +1296,7 @@ export type WitnessResponse = Message<"holdfast.internal.v1.WitnessResponse"> & 
  * Use `create(WitnessResponseSchema)` to create a new message.
  */
 export const WitnessResponseSchema: GenMessage<WitnessResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 42);
+  messageDesc(file_holdfast_internal_v1_node, 43);
 
 /**
  * The first message has the destination, and all later ones have only data.
@@ -1297,7 +1339,7 @@ export type TunnelRequest = Message<"holdfast.internal.v1.TunnelRequest"> & {
  * Use `create(TunnelRequestSchema)` to create a new message.
  */
 export const TunnelRequestSchema: GenMessage<TunnelRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 43);
+  messageDesc(file_holdfast_internal_v1_node, 44);
 
 /**
  * The first message comes when the connection is open, or has failed.
@@ -1321,7 +1363,7 @@ export type TunnelResponse = Message<"holdfast.internal.v1.TunnelResponse"> & {
  * Use `create(TunnelResponseSchema)` to create a new message.
  */
 export const TunnelResponseSchema: GenMessage<TunnelResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 44);
+  messageDesc(file_holdfast_internal_v1_node, 45);
 
 /**
  * Whether DNS may send visitors to a node.

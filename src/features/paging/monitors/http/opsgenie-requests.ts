@@ -7,13 +7,19 @@ import { jsonReply, send } from '../../../../rpc/http/replies.js';
 import type { Reply } from '../../../../rpc/http/replies.js';
 import { maxBodyBytes } from '../../../../rpc/http/request-body.js';
 import type { HeartbeatCalls } from '../heartbeat-calls.js';
+import type { HeartbeatCall } from '../heartbeat-rules.js';
 import type { NamedHeartbeats } from '../named-heartbeats.js';
-import { isResolution, readCallBody } from './call-body.js';
+import type { RefusedCalls } from '../refused-calls.js';
+import { isResolution } from './call-body.js';
+import type { CallBody } from './call-body.js';
+import { guardCall } from './guard-call.js';
+import type { ReadBody } from './guard-call.js';
 import { isLinkPreview, previewRefusal } from './link-preview.js';
 
 type Context = HttpContext<{
   readonly heartbeatCalls: HeartbeatCalls;
   readonly namedHeartbeats: NamedHeartbeats;
+  readonly refusedCalls: RefusedCalls;
 }>;
 
 const methods = ['GET', 'POST', 'PUT', 'PATCH'];
@@ -36,7 +42,7 @@ async function handlePing(
 }
 
 async function replyTo(context: Context, request: IncomingMessage): Promise<Reply> {
-  const { call, log, hold, relay } = context;
+  const { call, log, relay } = context;
   const begin = performance.now();
   const reply = (status: number, fields: object, headers?: OutgoingHttpHeaders): Reply =>
     jsonReply(
@@ -60,32 +66,38 @@ async function replyTo(context: Context, request: IncomingMessage): Promise<Repl
     return reply(422, { message: 'Request is not processable. Please check the errors.', errors });
   }
   const running = log.begin('OpsgenieHeartbeat');
-  const readBody = async () => {
-    const body = await readCallBody(request, hold, maxBodyBytes);
-    if (body.refusal) throw body.refusal;
-    return body;
-  };
-  try {
+  const attempt = async (readBody: ReadBody): Promise<Reply> => {
+    const readWhole = async (): Promise<CallBody> => {
+      const body = await readBody(maxBodyBytes);
+      if (body.refusal) throw body.refusal;
+      return body;
+    };
     const target = await relay?.targetFor(request);
     if (relay && target !== undefined) {
       const keyed = { method, headers, url: `${path}?apiKey=${encodeURIComponent(token)}` };
-      const relayed = await relay.send(target, keyed, (await readBody()).tail);
-      running.succeed();
-      return relayed;
+      return relay.send(target, keyed, (await readWhole()).tail);
     }
     const { sessions, namedHeartbeats, heartbeatCalls } = call.chat;
     const caller = await call.time.apply('read', async () => sessions.authenticate(token));
     const monitor = await call.time.apply('change', async () => namedHeartbeats.find(caller, name));
-    const kind = isResolution(await readBody()) ? 'ignored' : 'alive';
-    await call.time.apply('change', async () => heartbeatCalls.take(monitor, { kind }));
-    running.succeed();
+    const reported = callOf(await readWhole());
+    await call.time.apply('change', async () => heartbeatCalls.take(monitor, reported));
     return reply(202, { result: 'PONG - Heartbeat received' });
+  };
+  try {
+    const taken = await guardCall(context, request, { token, name, callOf }, attempt);
+    running.succeed();
+    return taken;
   } catch (cause) {
     const { error } = running.fail(cause, () => call.address);
     const [status, message] = refusalOf(error);
     const retry = { 'retry-after': String(Math.ceil((error.retryDelay ?? 1_000) / 1_000)) };
     return reply(status, { message }, status === 429 || status === 503 ? retry : {});
   }
+}
+
+function callOf(body: CallBody): HeartbeatCall {
+  return { kind: body.refusal || isResolution(body) ? 'ignored' : 'alive' };
 }
 
 function refusalOf({ reason, code, message }: ChatError): readonly [status: number, message: string] {

@@ -1,5 +1,6 @@
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
+import { createServer as createPlainServer } from 'node:http';
 import type { IncomingMessage } from 'node:http';
 import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
@@ -82,4 +83,23 @@ it.each([
     return target && (await relay.send(target, request, Buffer.from('{}'))).text;
   };
   await expect.poll(relayed, { timeout: 20_000 }).toBe(result);
+});
+
+it('uses the plain web port of another node only if the workspace has no HTTPS address', async () => {
+  const server = createPlainServer((_, response) => response.end('ready\n')).listen(0, '127.0.0.1');
+  onTestFinished(() => void server.close());
+  await once(server, 'listening');
+  const { port } = server.address() as AddressInfo;
+  const targetWith = async (announced: string[]) => {
+    const ports = [{ url: `http://beta.test:${port}`, host: '127.0.0.1' }];
+    const relay = new WebhookRelay(
+      () => announced,
+      () => undefined,
+      undefined,
+      () => ports,
+    );
+    return relay.targetFor({ headers: {} } as IncomingMessage);
+  };
+  await expect.poll(async () => targetWith([]), { timeout: 20_000 }).toBeDefined();
+  expect(await targetWith([`https://127.0.0.1:${port}`])).toBeUndefined();
 });

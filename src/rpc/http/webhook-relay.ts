@@ -56,9 +56,12 @@ export class WebhookRelay {
   /** A node that can take the request; undefined if there is none. */
   async targetFor({ headers }: IncomingMessage): Promise<Target | undefined> {
     const urls = this.webServers();
+    // Behind a proxy that ends TLS, the web ports are plain text, and the way to another node may cross the internet.
+    const needsTls = urls.some(isSecure);
+    const ports = this.webPorts().filter(({ url }) => isSecure(url) || !needsTls);
     const servers: Target[] = [
       ...urls.map((url) => ({ url })),
-      ...this.webPorts().filter(({ url, host }) => host !== nameOf(url) || !urls.includes(url)),
+      ...ports.filter(({ url, host }) => host !== nameOf(url) || !urls.includes(url)),
     ];
     if (relayedHeader in headers || servers.length === 0) return undefined;
     const time = performance.now();
@@ -118,7 +121,7 @@ export class WebhookRelay {
       lookup,
       signal: AbortSignal.timeout(timeout),
     };
-    const open = url.startsWith('https:') ? secureRequest : plainRequest;
+    const open = isSecure(url) ? secureRequest : plainRequest;
     const response = await new Promise<IncomingMessage>((resolve, reject) => {
       open(url, options, resolve).on('error', reject).end(body);
     });
@@ -140,6 +143,10 @@ function via(hostname: string, url: string, { headers }: RequestOptions): Reques
     servername: isIP(name) === 0 ? name : '',
     checkServerIdentity: (_, certificate) => checkServerIdentity(name, certificate),
   };
+}
+
+function isSecure(url: string): boolean {
+  return url.startsWith('https:');
 }
 
 function nameOf(url: string): string {

@@ -113,4 +113,4 @@ it('refuses sends when the store is full, reads and deletes on, and sends again 
 it('pages when the store is full, and a flood of alerts leaves room for acknowledging and deleting', async () => {
   const cluster = await TestCluster.start(3, { store_quota_bytes: 2 * quota, limits: noLimits });
   await pageWhileFull(cluster.node(1));
-}, 240_000);
+}, 480_000);

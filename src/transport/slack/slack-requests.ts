@@ -84,9 +84,9 @@ async function replyOf(
   } catch (cause) {
     const isOwn = cause instanceof SlackError;
     const refusal = running.fail(isOwn ? new ChatError('REQUEST_MALFORMED') : cause, () => call.address);
-    const { code, retryDelay } = refusal.error;
+    const { code, reason, retryDelay } = refusal.error;
     const body = { ok: false, error: isOwn ? cause.message : errorName(refusal.error) };
-    if (code === 'UNAVAILABLE') return reply(503, body);
+    if (code === 'UNAVAILABLE' || reason === 'STORE_FULL') return reply(503, body);
     if (code !== 'RESOURCE_EXHAUSTED') return reply(refusedStatus ?? codeToHttpStatus(refusal.code), body);
     if (retryDelay === undefined) return reply(refusedStatus ?? 413, body);
     const status = isRetrying(request.headers['user-agent']) ? 503 : 429;

@@ -24,10 +24,12 @@ export async function pageWhileFull(server: Server): Promise<(title: string) => 
   const group = { title: 'Ops', usernames: ['ben'], clientGroupId: '1' };
   const conversationId = (await client.conversations.createGroup(group, ann)).conversation?.id ?? '';
   const target = { case: 'conversationId' as const, value: conversationId };
+  const tokens: string[] = [];
   const addTool = async (name: string) => {
     await client.bots.createBot({ conversationId, name }, ann);
     const settings = { conversationId, name, scope: BotScope.POST, urgentAlerts: true };
     const { token } = await client.bots.createBotToken(settings, ann);
+    tokens.push(token);
     /** Returns the number of the message; 0: there is no room for it. */
     return async (title: string, text = ''): Promise<bigint> => {
       let seq = 0n;
@@ -68,6 +70,13 @@ export async function pageWhileFull(server: Server): Promise<(title: string) => 
         expect(flooded).toBeLessThan(2_500);
     }),
   );
+  const slack = await fetch(`${server.webAddress}/slack/api/chat.postMessage`, {
+    method: 'POST',
+    headers: { authorization: `Bearer ${tokens[1]}`, 'content-type': 'application/json' },
+    body: JSON.stringify({ channel: conversationId, text: 'down' }),
+  });
+  // A defragmentation may have made room.
+  if (slack.status !== 503) expect(await slack.json()).toMatchObject({ ok: true });
   await eventually('operators are told', () => server.log.includes('"condition":"PAGES_REFUSED"'));
 
   const ben = await surely(async () => login(client, 'ben'));

@@ -164,9 +164,8 @@ export class Host {
     }
   }
 
-  /** Lets the host reach a server of this process, at the same port of its own 127.0.0.1. */
-  async reach(server: Server): Promise<void> {
-    const { port } = server.address() as AddressInfo;
+  /** Lets the host reach a server of this process, at this port of its own 127.0.0.1. Default: the server's. */
+  async reach(server: Server, port = (server.address() as AddressInfo).port): Promise<void> {
     const path = this.path(`${port}.socket`);
     const relay = createServer((socket) => server.emit('connection', socket)).listen(path);
     server.once('close', () => relay.close());

@@ -98,6 +98,7 @@ function createHeartbeat({
     url,
     nodeId: cluster?.nodeId,
     cluster: backend.cluster,
+    detour: () => backend.cluster.detours?.detour,
     observer,
     isMyTurn: () => backend.runsJobs,
     areWritesFailing: () => metrics.areWritesFailing,

@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { expect, it, onTestFinished } from 'vitest';
+import { ServiceEdge } from '../../harness/bed/service-edge.js';
 import { eventually } from '../../harness/deadline.js';
 import { partialFaults } from '../../harness/partial-faults.js';
 import type { PartialFaultName } from '../../harness/partial-faults.js';
@@ -80,6 +81,20 @@ describeOnBed('a leader that only partly works (G19)', () => {
     expect(await leaderFor()).toBe(leader);
     // An open tunnel must not keep the node from stopping.
     await others[1].stop();
+  }, 300_000);
+
+  it('pages through another node while the push service fails only for the leader, and tells the owner', async () => {
+    const { service, phone, leader, others, leaderFor, page } = await team(3, false);
+    const edge = await ServiceEdge.between(leader.host, service.server);
+    for (const { host } of others) await host.reach(service.server);
+    await page(leader);
+    edge.fault = 503;
+    await page(leader);
+    expect(edge.hits).toBeGreaterThan(0);
+    await expect
+      .poll(() => phone.texts.join(), slowly)
+      .toContain(`${leader.id} gets errors or no response from a push service`);
+    expect(await leaderFor()).toBe(leader);
   }, 300_000);
 
   it('steps aside while its database hangs, and still votes when two nodes die right afterward', async () => {

@@ -6,7 +6,6 @@ import { connectDirectly, openConnection, openTunnel } from '../../platform/prox
 import type { AddressRules } from './address-rules.js';
 import { ForbiddenAddress, allowedLookup } from './allowed-lookup.js';
 import { firstConnection } from './first-connection.js';
-import { relayTurn } from './ways.js';
 
 /** Milliseconds that this node has to connect by itself before the others try too. */
 export const headStart = 1_000;
@@ -21,7 +20,12 @@ export type Destination = {
   readonly guard?: Guard | undefined;
   /** SMTP never goes through the proxy. */
   readonly isMail?: boolean;
-  /** See `relayTurn`. Default: the node that has last connected goes first. */
+  /** For probes: the protocol of the URL, or what a mail server needs. */
+  readonly protocol?: string;
+  readonly mail?: { readonly tls: 'tls' | 'starttls' | 'none'; readonly from: string };
+  /** The connection is for a probe, so it doesn't count as a use of the service. */
+  readonly isProbe?: boolean;
+  /** Which of the other nodes goes first, from 0. Default: this node, and then the one that has last connected. */
   readonly turn?: number | undefined;
 };
 
@@ -48,7 +52,6 @@ export async function dial(
   detour: Detour,
   signal: AbortSignal,
 ): Promise<Socket> {
-  const turn = relayTurn(destination);
   let ownError: unknown;
   const direct = async (own: AbortSignal): Promise<Socket> =>
     dialDirectly(destination, rules, own).catch((error: unknown) => {
@@ -57,15 +60,16 @@ export async function dial(
     });
   const indirect = async (own: AbortSignal): Promise<Socket> => {
     if (ownError instanceof ForbiddenAddress) throw ownError;
-    return dialDetour({ ...destination, turn }, detour, own);
+    return dialDetour(destination, detour, own);
   };
-  const attempts = turn === undefined ? [direct, indirect] : [indirect, direct];
+  const attempts = destination.turn === undefined ? [direct, indirect] : [indirect, direct];
   return firstConnection(attempts, headStart, signal).catch((error: unknown) => {
     throw ownError ?? error;
   });
 }
 
-async function dialDetour(
+/** Only through another node. */
+export async function dialDetour(
   destination: Destination,
   { port, token }: Detour,
   signal: AbortSignal,

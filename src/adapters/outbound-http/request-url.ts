@@ -5,8 +5,9 @@ import { timeoutSignal } from '../../platform/jobs/timeout-signal.js';
 import { retryAfter } from '../../platform/retry/retry-after.js';
 import { detourAgent } from './detour-agent.js';
 import type { Detour } from './dial.js';
+import { httpProbe, isWayFailure } from './probes.js';
 import { onSwitchedProtocol } from './switched-protocol.js';
-import { noteFailure, serviceOf } from './ways.js';
+import { sendByBestWay, serviceOf } from './ways.js';
 
 export type UrlRequest = {
   /** Default: POST with `json` or `form`, otherwise GET. */
@@ -21,7 +22,7 @@ export type UrlRequest = {
   readonly detour?: Detour | undefined;
   /** The URL leads to a node, so the proxy doesn't apply. */
   readonly isNode?: boolean;
-  /** Milliseconds for the whole request. Default: 10,000. */
+  /** Milliseconds for the whole request, on each way. Default: 10,000. */
   readonly timeout?: number;
 };
 
@@ -38,20 +39,28 @@ export type UrlResponse = {
  * Requests a URL from the configuration. The operator has chosen it, so it may be in a private network. Follows no
  * redirects, and never throws.
  */
-export async function requestUrl(
+export async function requestUrl(url: string, request: UrlRequest): Promise<UrlResponse> {
+  if (!URL.canParse(url)) return { status: 0, body: '', problem: 'the URL is not valid' };
+  const destination = serviceOf(url);
+  return sendByBestWay({
+    destination,
+    detour: request.detour,
+    probe: httpProbe(destination),
+    signal: request.signal,
+    send: async (turn, signal) => requestOnce(url, { ...request, signal }, turn),
+    hasFailed: ({ status }) => isWayFailure(status),
+  });
+}
+
+async function requestOnce(
   url: string,
   { signal, timeout = 10_000, maxLength = 1_024, ...content }: UrlRequest,
+  turn: number | undefined,
 ): Promise<UrlResponse> {
-  const deadline = timeoutSignal(timeout);
-  const beginTime = performance.now();
-  const changeWay = (): void => content.detour && noteFailure(serviceOf(url), beginTime);
-  const ending = new AbortController();
-  // `AbortSignal.any` would leave a reference in the caller's long-lived signal for each request.
-  const end = (): void => ending.abort();
-  for (const one of [signal, deadline]) one.addEventListener('abort', end);
+  const deadline = timeoutSignal(timeout, signal);
   try {
     signal.throwIfAborted();
-    const response = await send(url, content, ending.signal);
+    const response = await send(url, content, turn, deadline);
     const status = response.statusCode ?? 0;
     let body = '';
     for await (const part of response.setEncoding('utf8') as AsyncIterable<string>) {
@@ -60,7 +69,6 @@ export async function requestUrl(
     }
     const isAccepted = status >= 200 && status < 300;
     if (isAccepted) return { status, body };
-    if (status === 403) changeWay();
     const wait = retryAfter(response.headers, Date.now());
     return {
       status,
@@ -69,23 +77,21 @@ export async function requestUrl(
       ...(wait > 0 && { retryAfter: wait }),
     };
   } catch (error) {
-    changeWay();
     // The error's message can contain the host.
     const { code = 'unknown error' } = error as NodeJS.ErrnoException;
     return {
       status: 0,
       body: '',
-      problem: deadline.aborted ? 'the request timed out' : `the connection failed (${code})`,
+      problem:
+        deadline.aborted && !signal.aborted ? 'the request timed out' : `the connection failed (${code})`,
     };
-  } finally {
-    signal.removeEventListener('abort', end);
-    deadline.removeEventListener('abort', end);
   }
 }
 
 async function send(
   url: string,
   { method, json, form, authorization, detour, isNode }: Omit<UrlRequest, 'signal'>,
+  turn: number | undefined,
   signal: AbortSignal,
 ): Promise<IncomingMessage> {
   const target = new URL(url);
@@ -97,7 +103,7 @@ async function send(
     }),
     ...(authorization !== undefined && { authorization }),
   };
-  const agent = isNode ? false : detourAgent(target.protocol, { detour, connecting: () => signal });
+  const agent = isNode ? false : detourAgent(target.protocol, { detour, turn, connecting: () => signal });
   const options = { method: method ?? (body === undefined ? 'GET' : 'POST'), headers, signal, agent };
   return new Promise((resolve, reject) => {
     const request = (target.protocol === 'https:' ? httpsRequest : httpRequest)(target, options, resolve);

@@ -11,8 +11,9 @@ import { AddressRules } from '../outbound-http/address-rules.js';
 import { ForbiddenAddress, allowedLookup } from '../outbound-http/allowed-lookup.js';
 import { detourAgent } from '../outbound-http/detour-agent.js';
 import type { Detour } from '../outbound-http/dial.js';
+import { httpProbe, isWayFailure } from '../outbound-http/probes.js';
 import { onSwitchedProtocol } from '../outbound-http/switched-protocol.js';
-import { noteFailure, serviceOf } from '../outbound-http/ways.js';
+import { sendByBestWay, serviceOf } from '../outbound-http/ways.js';
 
 /** Number of bytes of an answer that are read. */
 const mostAnswer = 65_536;
@@ -38,18 +39,34 @@ export class HookPost implements HookClient {
   }
 
   async call(call: HookHttpRequest, signal: AbortSignal): Promise<HookResponse> {
-    const beginTime = performance.now();
-    try {
-      // The address may have been allowed before the configuration changed.
-      if (!this.accepts(call.url)) throw new ForbiddenAddress();
-      return await read(await this.send(call, signal), this.now());
-    } catch (error) {
-      if (!(error instanceof ForbiddenAddress)) noteFailure(serviceOf(call.url), beginTime);
-      return { status: 0, problem: problemOf(error), wait: 0, type: '', body: '' };
-    }
+    // The address may have been allowed before the configuration changed.
+    if (!this.accepts(call.url)) return failure(new ForbiddenAddress());
+    const { protocol } = new URL(call.url);
+    const destination = { ...serviceOf(call.url), guard: { name: 'bots', protocol } } as const;
+    let isForbidden = false;
+    return sendByBestWay({
+      destination,
+      detour: this.detour,
+      rules: this.rules,
+      probe: httpProbe(destination),
+      signal,
+      send: async (turn, ending) => {
+        try {
+          return await read(await this.send(call, turn, ending), this.now());
+        } catch (error) {
+          isForbidden = error instanceof ForbiddenAddress;
+          return failure(error);
+        }
+      },
+      hasFailed: ({ status }) => !isForbidden && isWayFailure(status),
+    });
   }
 
-  private async send({ url, headers, body }: HookHttpRequest, signal: AbortSignal): Promise<IncomingMessage> {
+  private async send(
+    { url, headers, body }: HookHttpRequest,
+    turn: number | undefined,
+    signal: AbortSignal,
+  ): Promise<IncomingMessage> {
     const { protocol } = new URL(url);
     const { detour, rules } = this;
     const ended = new AbortController();
@@ -57,7 +74,7 @@ export class HookPost implements HookClient {
     const options = {
       method: 'POST',
       signal,
-      agent: detourAgent(protocol, { detour, guard, connecting: () => ended.signal }),
+      agent: detourAgent(protocol, { detour, turn, guard, connecting: () => ended.signal }),
       lookup: allowedLookup(rules, protocol),
       headers: { ...headers, 'content-type': 'application/json', 'user-agent': 'Holdfast' },
     };
@@ -94,6 +111,10 @@ async function read(answer: IncomingMessage, now: number): Promise<HookResponse>
   const wait = retryAfter(headers, now);
   const body = Buffer.concat(parts).toString();
   return { status, problem: '', wait, type: headers['content-type'] ?? '', body };
+}
+
+function failure(error: unknown): HookResponse {
+  return { status: 0, problem: problemOf(error), wait: 0, type: '', body: '' };
 }
 
 /** Tells a name of the operator's network from an unknown one by nothing, because group owners read this. */

@@ -16,8 +16,9 @@ import { AddressRules } from '../outbound-http/address-rules.js';
 import { ForbiddenAddress, allowedLookup } from '../outbound-http/allowed-lookup.js';
 import { detourAgent } from '../outbound-http/detour-agent.js';
 import type { Detour } from '../outbound-http/dial.js';
+import { httpProbe, isWayFailure } from '../outbound-http/probes.js';
 import { onSwitchedProtocol } from '../outbound-http/switched-protocol.js';
-import { noteFailure, serviceOf } from '../outbound-http/ways.js';
+import { sendByBestWay, serviceOf } from '../outbound-http/ways.js';
 import { takesTopics, topicOf } from './push-topic.js';
 import { Vapid } from './vapid.js';
 
@@ -57,7 +58,8 @@ export interface PushPoster {
 export class PushPost implements PushPoster {
   private readonly rules: AddressRules;
   private readonly vapid: Vapid;
-  private readonly agents: Readonly<Record<'http:' | 'https:', HttpAgent>>;
+  /** By protocol and way, so that no request reuses a connection of another way. */
+  private readonly agents = new Map<string, HttpAgent>();
   /** By origin. An agent doesn't count the connections that a detour or the proxy is still opening. */
   private readonly turns = new KeyedSemaphore(pool.maxSockets);
 
@@ -68,29 +70,20 @@ export class PushPost implements PushPoster {
   ) {
     this.rules = new AddressRules(options.allowed);
     this.vapid = new Vapid(options.contact, now);
-    const { detour, patience = defaultPatience } = options;
-    const guard = { name: 'push', rules: this.rules } as const;
-    const connecting = (): AbortSignal => timeoutSignal(patience);
-    const agentFor = (protocol: string): HttpAgent =>
-      detourAgent(protocol, { ...pool, detour, guard, connecting });
-    this.agents = { 'http:': agentFor('http:'), 'https:': agentFor('https:') };
   }
 
   async post(to: PushSubscription, message: PushMessage, keys: PushKeyPair): Promise<PushResponse> {
-    const beginTime = performance.now();
     try {
-      const send = async (): Promise<PushResponse> => this.request(to, message, keys);
+      const send = async (): Promise<PushResponse> => this.send(to, message, keys);
       const isIndirect = this.options.detour ?? proxySettings();
       return await (isIndirect ? this.inTurn(new URL(to.endpoint).origin, send) : send());
     } catch (error) {
-      const isForbidden = error instanceof ForbiddenAddress;
-      if (!isForbidden && URL.canParse(to.endpoint)) noteFailure(serviceOf(to.endpoint), beginTime);
-      return { status: 0, wait: 0, ...(isForbidden && { forbidden: error.message }) };
+      return failure(error);
     }
   }
 
   close(): void {
-    for (const agent of Object.values(this.agents)) agent.destroy();
+    for (const agent of this.agents.values()) agent.destroy();
   }
 
   private async inTurn(origin: string, send: () => Promise<PushResponse>): Promise<PushResponse> {
@@ -100,10 +93,37 @@ export class PushPost implements PushPoster {
     });
   }
 
+  private async send(to: PushSubscription, message: PushMessage, keys: PushKeyPair): Promise<PushResponse> {
+    // A service of this name may have been allowed before the configuration changed.
+    if (!this.rules.mayCallUrl(to.endpoint)) throw new ForbiddenAddress('the address is not public');
+    const { protocol } = new URL(to.endpoint);
+    const destination = { ...serviceOf(to.endpoint), guard: { name: 'push', protocol } } as const;
+    return sendByBestWay({
+      destination,
+      detour: this.options.detour,
+      rules: this.rules,
+      probe: httpProbe(destination),
+      send: async (turn, signal) =>
+        this.request(to, message, keys, { agent: this.agentFor(protocol, turn), signal }).catch(failure),
+      hasFailed: ({ status, forbidden }) => forbidden === undefined && isWayFailure(status),
+    });
+  }
+
+  private agentFor(protocol: string, turn: number | undefined): HttpAgent {
+    const { detour, patience = defaultPatience } = this.options;
+    const key = `${protocol} ${turn ?? 'own'}`;
+    const guard = { name: 'push', rules: this.rules } as const;
+    const connecting = (): AbortSignal => timeoutSignal(patience);
+    const agent = this.agents.get(key) ?? detourAgent(protocol, { ...pool, detour, turn, guard, connecting });
+    this.agents.set(key, agent);
+    return agent;
+  }
+
   private async request(
     to: PushSubscription,
     message: PushMessage,
     keys: PushKeyPair,
+    { agent, signal }: { readonly agent: HttpAgent; readonly signal: AbortSignal },
   ): Promise<PushResponse> {
     const url = new URL(to.endpoint);
     const privateKey = createECDH('prime256v1');
@@ -113,7 +133,7 @@ export class PushPost implements PushPoster {
     const isSecure = url.protocol === 'https:';
     const options = {
       method: 'POST',
-      agent: this.agents[isSecure ? 'https:' : 'http:'],
+      agent,
       lookup: allowedLookup(this.rules, url.protocol),
       headers: {
         authorization: this.vapid.headerFor(url.origin, keys),
@@ -126,8 +146,6 @@ export class PushPost implements PushPoster {
       },
     };
     return new Promise((resolve, reject) => {
-      // A service of this name may have been allowed before the configuration changed.
-      if (!this.rules.mayCallUrl(to.endpoint)) throw new ForbiddenAddress('the address is not public');
       const call = (isSecure ? httpsRequest : httpRequest)(url, options, (answer) => {
         answer.on('error', reject);
         answer.on('end', () => resolve(this.read(answer)));
@@ -141,6 +159,7 @@ export class PushPost implements PushPoster {
       });
       const end = () => call.destroy(new Error('the push service timed out'));
       const timer = setTimeout(end, this.options.patience ?? defaultPatience);
+      signal.addEventListener('abort', end);
       call.on('error', reject);
       onSwitchedProtocol(call, reject);
       call.on('close', () => clearTimeout(timer));
@@ -152,4 +171,8 @@ export class PushPost implements PushPoster {
   private read({ statusCode = 0, headers }: IncomingMessage) {
     return { status: statusCode, wait: Math.min(retryAfter(headers, this.now()), 86_400_000) };
   }
+}
+
+function failure(error: unknown): PushResponse {
+  return { status: 0, wait: 0, ...(error instanceof ForbiddenAddress && { forbidden: error.message }) };
 }

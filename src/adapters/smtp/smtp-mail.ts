@@ -2,6 +2,7 @@ import { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Semaphore } from '../../chat/concurrency/semaphore.js';
 import { Job } from '../../platform/jobs/job.js';
+import { timeoutSignal } from '../../platform/jobs/timeout-signal.js';
 import { withJitter } from '../../platform/retry/back-off.js';
 import { hour, minute } from '../../platform/time/durations.js';
 import type {
@@ -10,9 +11,10 @@ import type {
   MailService,
 } from '../../features/messaging/notifications/email/mail-service.js';
 import { dial } from '../outbound-http/dial.js';
-import { noteFailure } from '../outbound-http/ways.js';
+import type { Destination } from '../outbound-http/dial.js';
+import { sendByBestWay } from '../outbound-http/ways.js';
 import { AccessTokens } from './access-tokens.js';
-import type { Sending } from './sending.js';
+import { mailProbe, rateLimited } from './mail-probe.js';
 import type { SmtpSettings } from './smtp-settings.js';
 
 /** Exchange Online takes three for each mailbox. */
@@ -32,7 +34,6 @@ export type TokenWatcher = { readonly onRenewed: () => void; readonly onError: (
 
 /** Sends letters through a mail server. Each has a connection of its own, because there are few. */
 export class SmtpMail implements MailService {
-  private readonly running = new Set<Pick<Sending, 'stop'>>();
   private readonly connections = new Semaphore(maxConnections);
   private readonly stopping = new AbortController();
   private readonly tokens: AccessTokens | undefined;
@@ -71,7 +72,6 @@ export class SmtpMail implements MailService {
   }
 
   async send(letter: Email, onReady?: () => Promise<void>): Promise<MailOutcome> {
-    const beginTime = performance.now();
     let outcome = await this.attempt(letter, onReady);
     // `onReady` must run once at most, so its caller does the repeating.
     for (const pause of onReady ? [] : busyPauses) {
@@ -80,60 +80,74 @@ export class SmtpMail implements MailService {
       await sleep(withJitter(pause), undefined, { signal }).catch(() => undefined);
       outcome = await this.attempt(letter);
     }
-    // Other delays may be greylisting, which another address would start over.
-    if (outcome.result === 'down' || notPermitted.test(outcome.answer)) noteFailure(this.settings, beginTime);
     return outcome;
   }
 
   close(): void {
     this.stopping.abort();
-    for (const one of this.running) one.stop();
   }
 
-  /** Undefined without a detour. */
-  private async connect(): Promise<Socket | undefined> {
-    const { host, port, detour, patience = connectTimeout } = this.settings;
-    if (!detour) return undefined;
-    const ending = new AbortController();
-    const end = (): void => ending.abort();
-    const timer = setTimeout(end, Math.min(patience, connectTimeout));
-    const pending = { stop: end };
-    this.running.add(pending);
-    try {
-      this.stopping.signal.throwIfAborted();
-      return await dial({ host, port, isMail: true }, undefined, detour, ending.signal);
-    } finally {
-      clearTimeout(timer);
-      this.running.delete(pending);
-    }
-  }
-
-  private async attempt(
-    letter: Email,
-    onReady: () => Promise<void> = async () => Promise.resolve(),
-  ): Promise<MailOutcome> {
-    const { Sending: LetterOnItsWay } = await import('./sending.js');
-    const submit = async (): Promise<MailOutcome> => {
-      const socket = await this.connect().catch((error: unknown) => error as NodeJS.ErrnoException);
-      if (this.stopping.signal.aborted) {
-        if (socket instanceof Socket) socket.destroy();
-        return { result: 'down', answer: 'this server is stopping' };
-      }
-      if (socket instanceof Error) return unreachable(socket);
-      const sending = new LetterOnItsWay(this.settings, this.tokens, onReady, socket);
-      this.running.add(sending);
-      return sending.run(letter, new Date(this.now())).finally(() => this.running.delete(sending));
+  private async attempt(letter: Email, onReady?: () => Promise<void>): Promise<MailOutcome> {
+    const { host, port, tls, from, detour } = this.settings;
+    const destination = { host, port, isMail: true, mail: { tls, from } };
+    let wasReady = false;
+    const onFirstReady = async (): Promise<void> => {
+      if (onReady && wasReady) throw new Error('the email may have been sent already');
+      wasReady = true;
+      await onReady?.();
     };
+    const send = async (): Promise<MailOutcome> =>
+      sendByBestWay({
+        destination,
+        detour,
+        probe: mailProbe(destination, destination.mail),
+        signal: this.stopping.signal,
+        send: async (turn, signal) => this.submit(letter, onFirstReady, { ...destination, turn }, signal),
+        hasFailed,
+      });
     const wait = { most: queueTimeout, error: new Error('all connections to the mail server are in use') };
     try {
-      return await this.connections.run(submit, wait);
+      return await this.connections.run(send, wait);
     } catch (error) {
       return { result: 'down', answer: (error as Error).message };
     }
   }
+
+  private async submit(
+    letter: Email,
+    onReady: () => Promise<void>,
+    destination: Destination,
+    signal: AbortSignal,
+  ): Promise<MailOutcome> {
+    const { Sending } = await import('./sending.js');
+    const { detour, patience = connectTimeout } = this.settings;
+    const connecting = timeoutSignal(Math.min(patience, connectTimeout), signal);
+    // Without a detour, the library connects.
+    const socket =
+      detour &&
+      (await dial(destination, undefined, detour, connecting).catch(
+        (error: unknown) => error as NodeJS.ErrnoException,
+      ));
+    if (signal.aborted) {
+      if (socket instanceof Socket) socket.destroy();
+      return { result: 'down', answer: 'this server is stopping' };
+    }
+    if (socket instanceof Error) return unreachable(socket);
+    const sending = new Sending(this.settings, this.tokens, onReady, socket);
+    signal.addEventListener('abort', () => sending.stop());
+    return sending.run(letter, new Date(this.now()));
+  }
+}
+
+/** Other delays that the server asks for may be greylisting, which another address would start over. */
+function hasFailed({ result, answer }: MailOutcome): boolean {
+  if (result === 'down') return !rateLimited.test(answer);
+  return notPermitted.test(answer) || (result === 'later' && !/^\d{3}/.test(answer));
 }
 
 function unreachable({ name, message, syscall }: NodeJS.ErrnoException): MailOutcome {
-  const answer = name === 'AbortError' ? 'Connection timeout' : message || 'the connection failed';
+  const answer = ['AbortError', 'TimeoutError'].includes(name)
+    ? 'Connection timeout'
+    : message || 'the connection failed';
   return { result: 'down', answer, problem: syscall === 'getaddrinfo' ? 'host' : 'connection' };
 }

@@ -11,7 +11,10 @@ import { UrlReceiver } from '../../../test/testkit/external/url-receiver.js';
 import { makeCertificate, readCertificate } from '../../../test/testkit/server/certificates.js';
 import { detourAgent } from '../../adapters/outbound-http/detour-agent.js';
 import { requestUrl } from '../../adapters/outbound-http/request-url.js';
+import { serviceOf } from '../../adapters/outbound-http/ways.js';
 import { HookPost } from '../../adapters/outgoing-hooks/hook-post.js';
+import { PushPost } from '../../adapters/push/push-post.js';
+import { WebPush } from '../../adapters/push/web-push.js';
 import { AccessTokens } from '../../adapters/smtp/access-tokens.js';
 import { SmtpMail } from '../../adapters/smtp/smtp-mail.js';
 import { Detours } from './detours.js';
@@ -20,7 +23,10 @@ import type { RelayConfig } from './tunnel-relay.js';
 import type { TunnelStream } from './tunnel.js';
 
 const never = new AbortController().signal;
-const config = { bots: { outgoing: true, allowed: ['127.0.0.1'] } } as unknown as RelayConfig;
+const config = {
+  push: { allowed: ['127.0.0.1'] },
+  bots: { outgoing: true, allowed: ['127.0.0.1'] },
+} as unknown as RelayConfig;
 
 /** A call of `Tunnel` without gRPC. Without a relay, the other node is silent. */
 function callOf(relay?: TunnelRelay) {
@@ -38,7 +44,7 @@ function callOf(relay?: TunnelRelay) {
 /** Nothing listens on `port`, but the node gamma reaches the service there. Beta is as blocked as this node. */
 async function blockedNode(servicePort: number, { gammaConfig = config, isBetaSilent = false } = {}) {
   const [port = 0] = await freePorts(1);
-  const [beta, gamma] = [new TunnelRelay(config), new TunnelRelay(gammaConfig)];
+  const [beta, gamma] = [new TunnelRelay({}), new TunnelRelay(gammaConfig)];
   const connect = gamma.connect.bind(gamma);
   vi.spyOn(gamma, 'connect').mockImplementation(async (to, signal) =>
     connect({ ...to, port: servicePort }, signal),
@@ -54,7 +60,7 @@ async function blockedNode(servicePort: number, { gammaConfig = config, isBetaSi
   const messages = () => detours.conditions.map(({ message }) => message);
   const { detour } = detours;
   if (!detour) throw new Error('the port is closed');
-  return { port, detour, configure, messages };
+  return { port, detour, configure, messages, relay: detours.relay };
 }
 
 async function receiver() {
@@ -165,13 +171,124 @@ it("checks the service's certificate itself, so that the other node can read not
   await expect(lengthWith({})).rejects.toThrow(/certificate/);
 });
 
-it("takes another way after a service has refused this node's address, and its own again if that fails too", async () => {
+/** The service as this node sees it, and as the others do. */
+async function twoViews() {
   const [forOthers, forThisNode] = [await UrlReceiver.start(), await UrlReceiver.start()];
-  const { detour, configure } = await blockedNode(Number(new URL(forOthers.url).port));
+  const { detour, configure, messages, relay } = await blockedNode(Number(new URL(forOthers.url).port));
   configure();
-  const status = async () => (await requestUrl(forThisNode.url, { signal: never, detour })).status;
-  forThisNode.response = { status: 403 };
-  expect([await status(), await status(), await status()]).toEqual([403, 200, 200]);
-  [forOthers.response, forThisNode.response] = [{ status: 403 }, { status: 204 }];
-  expect([await status(), await status()]).toEqual([403, 204]);
+  relay.allow(serviceOf(forThisNode.url));
+  const page = async () => (await requestUrl(forThisNode.url, { json: {}, signal: never, detour })).status;
+  const counts = () => [forThisNode.requests.length, forOthers.requests.length];
+  return { forOthers, forThisNode, detour, page, counts, messages };
+}
+
+const faults: Record<string, (service: UrlReceiver) => void> = {
+  'responds with 503': (service) => (service.response = { status: 503 }),
+  'responds with 403': (service) => (service.response = { status: 403 }),
+  'reads the request and hangs': (service) => (service.response = undefined),
+  'resets the connection': ({ server }) => server.on('request', ({ socket }) => socket.resetAndDestroy()),
+};
+
+it.each(Object.entries(faults))(
+  'sends through another node at once, and reports it, if the service %s for this node only',
+  async (_, breakService) => {
+    const { forThisNode, page, counts, messages } = await twoViews();
+    breakService(forThisNode);
+    expect(await page()).toBe(200);
+    const [before] = counts();
+    expect([await page(), counts()]).toEqual([200, [before, 2]]);
+    await expect
+      .poll(messages, { timeout: 10_000 })
+      .toEqual([
+        expect.stringContaining(`alpha gets errors or no response from ${new URL(forThisNode.url).host},`),
+      ]);
+  },
+);
+
+it.each([
+  ['push', 503],
+  ['push', undefined],
+  ['hook', 503],
+  ['hook', undefined],
+])('sends a %s through another node at once if this one gets the status %s', async (kind, status) => {
+  const { forThisNode, detour, counts } = await twoViews();
+  forThisNode.response = status === undefined ? undefined : { status };
+  const allowed = ['127.0.0.1'];
+  const poster = new PushPost({ contact: 'mailto:ann@example.org', allowed, detour });
+  onTestFinished(() => poster.close());
+  const keys = new WebPush({
+    poster,
+    allowed,
+    elapsed: () => 0,
+    logger: { warn: () => undefined },
+  }).newKeyPair();
+  const device = { endpoint: forThisNode.url, key: keys.publicKey, secret: Buffer.alloc(16), withText: true };
+  const response = await (kind === 'push'
+    ? poster.post(device, { text: 'fire', subject: 'fire', urgent: true, lifetime: 60 }, keys)
+    : new HookPost(allowed, undefined, undefined, detour).call(
+        { url: forThisNode.url, headers: {}, body: '{}' },
+        never,
+      ));
+  expect([response.status, counts()]).toEqual([200, [1, 1]]);
+});
+
+it('never routes around a rate limit', async () => {
+  const { forOthers, forThisNode, page, counts } = await twoViews();
+  forThisNode.response = { status: 429 };
+  expect([await page(), await page(), counts(), forOthers.probes]).toEqual([429, 429, [2, 0], 0]);
+});
+
+it('sends nothing twice, and probes once, if the service is slow for everyone', async () => {
+  const { forOthers, forThisNode, page, counts } = await twoViews();
+  forOthers.response = { status: 200, delay: 1_200 };
+  // The requests outlast the comparison.
+  forThisNode.server.on('request', ({ method }) => {
+    forThisNode.response = { status: 200, delay: method === 'HEAD' ? 1_200 : 4_000 };
+  });
+  const pages = Promise.all([page(), page(), page()]);
+  expect([await pages, counts()]).toEqual([
+    [200, 200, 200],
+    [3, 0],
+  ]);
+  expect([forThisNode.probes, forOthers.probes]).toEqual([1, 2]);
+}, 20_000);
+
+it('sends nothing twice, blames no node, and takes the ways in turn if the service is down for everyone', async () => {
+  const { forOthers, forThisNode, page, counts, messages } = await twoViews();
+  forOthers.response = forThisNode.response = { status: 503 };
+  for (let i = 0; i < 6; i += 1) expect(await page()).toBe(503);
+  // One comparison for the requests, and one for the condition.
+  await expect.poll(() => [forThisNode.probes, forOthers.probes]).toEqual([2, 4]);
+  expect([counts(), messages()]).toEqual([[3, 3], []]);
+});
+
+it('takes its own way again after five minutes', async () => {
+  const { forThisNode, page } = await twoViews();
+  forThisNode.response = { status: 503 };
+  await page();
+  forThisNode.response = { status: 204 };
+  expect(await page()).toBe(200);
+  const now = performance.now.bind(performance);
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => now() + 300_000);
+  onTestFinished(() => clock.mockRestore());
+  expect(await page()).toBe(204);
+});
+
+it.each([
+  [{ answer: '421 4.3.2 Service not available' }, 1],
+  [{ answer: '554 5.7.1 Access denied' }, 1],
+  [{ closes: true }, 1],
+  [{ closes: false }, 1],
+  [{ answer: '421 4.7.0 Too many connections' }, 0],
+])('sends an email through another node, unless the greeting is a rate limit: %j', async (trouble, count) => {
+  const [forOthers, forThisNode] = [await MailServer.start(), await MailServer.start()];
+  const { detour, configure } = await blockedNode(forOthers.port);
+  configure();
+  forThisNode.trouble = { at: 'greeting', ...trouble };
+  const mail = new SmtpMail({ ...forThisNode.settings, detour });
+  const onReady = vi.fn(async () => Promise.resolve());
+  for (const sent of [count, 2 * count]) {
+    await mail.send({ to: 'ann@example.org', subject: 'Fire', text: 'Fire' }, onReady);
+    expect([forOthers.letters.length, onReady.mock.calls.length]).toEqual([sent, sent]);
+  }
 });

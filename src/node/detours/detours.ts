@@ -7,9 +7,12 @@ import type { IncomingMessage } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { headStart } from '../../adapters/outbound-http/dial.js';
+import { dialDetour, headStart } from '../../adapters/outbound-http/dial.js';
 import type { Destination, Detour } from '../../adapters/outbound-http/dial.js';
 import { firstConnection } from '../../adapters/outbound-http/first-connection.js';
+import { findBetter, httpProbe } from '../../adapters/outbound-http/probes.js';
+import { serviceOf } from '../../adapters/outbound-http/ways.js';
+import { mailProbe } from '../../adapters/smtp/mail-probe.js';
 import { timeoutSignal } from '../../platform/jobs/timeout-signal.js';
 import { isSameBytes } from '../../platform/text/same-bytes.js';
 import { hour, second } from '../../platform/time/durations.js';
@@ -26,6 +29,7 @@ const probeTimeout = 8 * second;
 const probeInterval = 30 * second;
 
 const guardedNames = { push: 'a push service', bots: "an outgoing webhook's receiver" };
+const faultWords = { connection: "can't connect to", response: 'gets errors or no response from' };
 
 export type DetourDependencies = {
   readonly nodeId: string;
@@ -34,9 +38,10 @@ export type DetourDependencies = {
   readonly relays: () => ReadonlyMap<string, () => TunnelStream>;
 };
 
-type Watched = { readonly name: string; useTime: number; isBlocked: boolean };
+type Fault = keyof typeof faultWords;
+type Watched = { readonly name: string; useTime: number; fault: Fault | undefined };
 
-/** Passes the connections that this node can't open to the other nodes, and reports that (G19). */
+/** Passes connections to the other nodes, and reports the services that fail only for this node (G19). */
 export class Detours {
   readonly relay: TunnelRelay;
   private readonly token = randomBytes(16).toString('hex');
@@ -61,13 +66,16 @@ export class Detours {
   /** They name no host that a user has chosen. */
   get conditions(): Condition[] {
     const { nodeId } = this.dependencies;
-    const names = new Set(
-      [...this.watched.values()].flatMap(({ name, isBlocked }) => (isBlocked ? name : [])),
-    );
-    if (names.size === 0) return [];
-    const message = `${nodeId} can't connect to ${[...names].join(', ')}, so its notifications go through other nodes.`;
+    const parts = Object.entries(faultWords).flatMap(([kind, words]) => {
+      const names = new Set(
+        [...this.watched.values()].flatMap(({ name, fault }) => (fault === kind ? name : [])),
+      );
+      return names.size > 0 ? `${words} ${[...names].join(', ')}` : [];
+    });
+    if (parts.length === 0) return [];
+    const message = `${nodeId} ${parts.join(' and ')}, so its notifications go through other nodes.`;
     const remedy =
-      'Check that machine\'s gateway, firewall and DNS resolver. Run "holdfast doctor" on it for details.';
+      'Check that machine\'s gateway, firewall, proxy and DNS resolver, and whether the service blocks its address. Run "holdfast doctor" on it for details.';
     return [{ id: 'OUTBOUND_BLOCKED', severity: 'warning', nodeId, message, remedy }];
   }
 
@@ -99,7 +107,7 @@ export class Detours {
       const tunnel = await this.open(destination, left.signal);
       socket.write('HTTP/1.1 200 OK\r\n\r\n');
       tunnel.join(socket);
-      void this.watch(destination);
+      if (!destination.isProbe) void this.watch(destination);
     } catch {
       socket.end('HTTP/1.1 502 Bad Gateway\r\n\r\n', () => socket.destroy());
     }
@@ -118,34 +126,44 @@ export class Detours {
     return firstConnection(attempts, headStart, signal);
   }
 
-  /** A detour may have won by chance. So this node tries again, until it connects or hasn't needed the destination for an hour. */
+  /** A detour may have won by chance. So this node tests the destination, until it works or hasn't been needed for an hour. */
   private async watch(destination: Destination): Promise<void> {
-    const { host, port, guard } = destination;
+    const { host, port } = destination;
     const key = `${host}:${port}`;
     const known = this.watched.get(key);
     if (known) known.useTime = performance.now();
-    if (known || this.watched.size >= maxWatched) return;
-    const one: Watched = {
-      name: guard ? guardedNames[guard.name] : key,
-      useTime: performance.now(),
-      isBlocked: false,
-    };
+    const { detour } = this;
+    if (known || !detour || this.watched.size >= maxWatched) return;
+    const one: Watched = { name: this.nameOf(destination), useTime: performance.now(), fault: undefined };
     const { signal } = this.closing;
     this.watched.set(key, one);
-    while (
-      !signal.aborted &&
-      performance.now() - one.useTime < hour &&
-      !(await this.canConnect(destination))
-    ) {
-      one.isBlocked = true;
+    let testTime = -Infinity;
+    while (!signal.aborted && one.useTime > (one.fault ? performance.now() - hour : testTime)) {
+      testTime = performance.now();
+      one.fault = await this.faultOf(destination, detour);
       await sleep(probeInterval, undefined, { signal, ref: false }).catch(() => undefined);
     }
     this.watched.delete(key);
   }
 
-  private async canConnect(destination: Destination): Promise<boolean> {
+  /** Undefined also if the service fails for the other nodes too. */
+  private async faultOf(destination: Destination, detour: Detour): Promise<Fault | undefined> {
     const socket = await this.relay.connect(destination, timeoutSignal(probeTimeout)).catch(() => undefined);
-    socket?.destroy();
-    return socket !== undefined;
+    if (!socket) return 'connection';
+    const probe = destination.mail ? mailProbe(destination, destination.mail) : httpProbe(destination);
+    const through = (turn: number) => async (signal: AbortSignal) =>
+      probe(await dialDetour({ ...destination, turn, isProbe: true }, detour, signal), signal);
+    const better = await findBetter(async (signal) => probe(socket, signal), [through(0), through(1)]);
+    return better === undefined ? undefined : 'response';
+  }
+
+  /** The URLs of the heartbeat and the webhook are secrets. */
+  private nameOf({ host, port, guard }: Destination): string {
+    if (guard) return guardedNames[guard.name];
+    const { heartbeatUrl, alertWebhook } = this.dependencies.config;
+    const isAt = (url: string | undefined): boolean =>
+      url !== undefined && serviceOf(url).host === host && serviceOf(url).port === port;
+    if (isAt(heartbeatUrl)) return 'the heartbeat service';
+    return isAt(alertWebhook) ? "the alert webhook's receiver" : `${host}:${port}`;
   }
 }

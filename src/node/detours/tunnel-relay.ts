@@ -14,7 +14,7 @@ const connectTimeout = 5_000;
 /** A tunnel has no flow control, so it ends beyond this many waiting bytes, or after this many from the destination. */
 const maxTunnelBytes = 16 * 2 ** 20;
 
-export type RelayConfig = Pick<Config, 'paging' | 'push' | 'bots'>;
+export type RelayConfig = Pick<Config, 'paging' | 'push' | 'bots' | 'heartbeatUrl' | 'alertWebhook'>;
 
 /** Opens connections for other nodes, but only those that this node would also open for itself. */
 export class TunnelRelay {
@@ -22,9 +22,10 @@ export class TunnelRelay {
   private readonly configured = new Map<string, boolean>();
   private readonly rules: Readonly<Record<string, AddressRules | undefined>>;
 
-  constructor({ paging, push, bots }: RelayConfig) {
-    for (const provider of [paging?.ntfy, paging?.pushover, paging?.twilio])
-      if (provider) this.allow(serviceOf(provider.url));
+  constructor({ paging, push, bots, heartbeatUrl, alertWebhook }: RelayConfig) {
+    const providers = [paging?.ntfy, paging?.pushover, paging?.twilio];
+    for (const url of [...providers.map((one) => one?.url), heartbeatUrl, alertWebhook])
+      if (url !== undefined) this.allow(serviceOf(url));
     this.rules = {
       push: push && new AddressRules(push.allowed),
       bots: bots?.outgoing === false ? undefined : new AddressRules(bots?.allowed ?? []),

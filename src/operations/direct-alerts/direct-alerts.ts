@@ -4,6 +4,7 @@
 import { hostname } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Logger } from 'pino';
+import type { Detour } from '../../adapters/outbound-http/dial.js';
 import { TokenFile } from '../../adapters/smtp/token-file.js';
 import { within } from '../../chat/concurrency/within.js';
 import type { Contacts } from '../../features/paging/operator-contacts/operator-contacts.js';
@@ -43,6 +44,7 @@ const recordInterval = 5_000;
 export type WatchedServer = CommitSource & {
   readonly conditions: Pick<Conditions, 'announced' | 'isSettled' | 'watch'>;
   readonly clock: { readonly now: () => number };
+  readonly detours?: { readonly detour: Detour | undefined };
 };
 
 export type DirectAlertsOptions = {
@@ -77,7 +79,13 @@ export class DirectAlerts {
     this.origin = { workspace: config.url === undefined ? hostname() : new URL(config.url).hostname, nodeId };
     this.file = new ContactFile(folder, config.alertWebhook !== undefined);
     this.outageFile = new OutageFile(folder, options.runtimeFolder);
-    this.recipients = new Recipients(config, () => this.now(), logger, new TokenFile(folder, logger));
+    this.recipients = new Recipients(
+      config,
+      () => this.now(),
+      logger,
+      new TokenFile(folder, logger),
+      () => this.server?.detours?.detour,
+    );
     this.job = new Job({
       name: 'direct_alerts',
       observer: undefined,

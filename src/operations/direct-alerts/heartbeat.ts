@@ -1,3 +1,4 @@
+import type { Detour } from '../../adapters/outbound-http/dial.js';
 import { requestUrl } from '../../adapters/outbound-http/request-url.js';
 import { read } from '../../chat/store-access/read-rows.js';
 import { tables } from '../../chat/tables/tables.js';
@@ -24,6 +25,8 @@ export type HeartbeatOptions = {
   /** Undefined for a single server. */
   readonly nodeId: string | undefined;
   readonly cluster: CommitSource;
+  /** Default: only this node connects. */
+  readonly detour?: () => Detour | undefined;
   /** Whether this node leads, or stands in for a leader that hangs. */
   readonly isMyTurn: () => boolean;
   readonly areWritesFailing: () => boolean;
@@ -81,7 +84,7 @@ export class Heartbeat {
 
   /** Sends the heartbeat if it is due. Throws if the store or the request fails. */
   async check(store: Pick<Store, 'read'>): Promise<JobResult> {
-    const { url, cluster, isMyTurn, areWritesFailing, elapsed, timeout } = this.options;
+    const { url, cluster, isMyTurn, areWritesFailing, elapsed, timeout, detour } = this.options;
     if (!isMyTurn()) {
       this.failures = 0;
       return 'skipped';
@@ -93,7 +96,11 @@ export class Heartbeat {
     const [accounts] = await read(store, [tables.account.range().first(1)]);
     // A server whose volume is missing looks like a new one.
     if (accounts.length === 0) return 'skipped';
-    const { body, problem } = await requestUrl(url, { signal: this.job.signal, ...(timeout && { timeout }) });
+    const { body, problem } = await requestUrl(url, {
+      signal: this.job.signal,
+      detour: detour?.(),
+      ...(timeout && { timeout }),
+    });
     // Healthchecks responds with 200 even if it has no such check.
     const failure =
       problem ?? (body.trim() === 'OK (not found)' ? 'the service does not know this check' : undefined);

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import type { Logger } from 'pino';
+import type { Detour } from '../../adapters/outbound-http/dial.js';
 import { requestUrl } from '../../adapters/outbound-http/request-url.js';
 import { Phones } from '../../adapters/phones/phones.js';
 import { PushPost } from '../../adapters/push/push-post.js';
@@ -55,6 +56,8 @@ export class Recipients {
     private readonly now: () => number,
     logger: Pick<Logger, 'warn'>,
     private readonly savedTokens: SavedTokens,
+    /** For the webhook. */
+    private readonly detour: () => Detour | undefined,
   ) {
     const { push } = config;
     const elapsed = (): number => performance.now();
@@ -119,7 +122,11 @@ export class Recipients {
       .replaceAll('&', '&amp;')
       .replaceAll('<', '&lt;')
       .replaceAll('>', '&gt;');
-    const { status, problem } = await requestUrl(url, { json: { text }, signal: this.closing.signal });
+    const { status, problem } = await requestUrl(url, {
+      json: { text },
+      signal: this.closing.signal,
+      detour: this.detour(),
+    });
     if (status !== 0) this.webhookProblem = problem;
     return { delivery: problem === undefined ? 'accepted' : 'failed', reason: problem ?? '' };
   }

@@ -73,6 +73,8 @@ export abstract class MockService {
 
   private async serve(incoming: IncomingMessage): Promise<MockResponse> {
     const { pathname: path, searchParams } = new URL(incoming.url ?? '', this.url);
+    // A node compares its ways to the service.
+    if (incoming.method === 'HEAD') return this.trouble ?? { status: 404 };
     const isBusy = (this.concurrent += 1) > this.maxConcurrent;
     const body = await text(incoming).finally(() => (this.concurrent -= 1));
     const isForm = incoming.headers['content-type']?.startsWith('application/x-www-form-urlencoded');

@@ -14,19 +14,25 @@ export type UrlCall = {
 
 /** Stands in for a heartbeat service or a Slack webhook. It ends with its test. */
 export class UrlReceiver {
+  /** Without the probes, which are only counted. */
   readonly requests: UrlCall[] = [];
-  /** Undefined: it stays silent. */
-  response: { readonly status: number; readonly body?: string } | undefined = { status: 200, body: 'OK' };
+  probes = 0;
+  /** Undefined: it stays silent. `delay`: milliseconds. */
+  response: { readonly status: number; readonly body?: string; readonly delay?: number } | undefined = {
+    status: 200,
+    body: 'OK',
+  };
   url = '';
   readonly server = createServer((request, response) => {
     const respond = (body: string): void => {
-      this.requests.push({
-        method: request.method ?? '',
-        url: request.url ?? '',
-        body,
-        time: performance.now(),
-      });
-      if (this.response) response.writeHead(this.response.status).end(this.response.body);
+      const { method = '', url = '' } = request;
+      if (method === 'HEAD') this.probes += 1;
+      else this.requests.push({ method, url, body, time: performance.now() });
+      const planned = this.response;
+      if (!planned) return;
+      const end = (): void => void response.writeHead(planned.status).end(planned.body);
+      if (planned.delay === undefined) end();
+      else setTimeout(end, planned.delay);
     };
     text(request).then(respond, () => undefined);
   });

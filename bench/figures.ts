@@ -42,6 +42,7 @@ import { pageRelease } from './figures/page-release.js';
 import { pagerImport } from './figures/pager-import.js';
 import { partialFailures } from './figures/partial-failures.js';
 import { presence } from './figures/presence.js';
+import { providerFaults } from './figures/provider-faults.js';
 import { push } from './figures/push.js';
 import { search } from './figures/search.js';
 import { searchSends } from './figures/search-sends.js';
@@ -112,4 +113,5 @@ export const figures: readonly Figure[] = [
   elections,
   partialFailures,
   stepDowns,
+  providerFaults,
 ];

@@ -27,7 +27,7 @@ const usage = `npm run bench -- [options]
   --minutes N      long-run: ends the full load after this time, even if messages are left
                    step-downs: the duration of each case (default 10)
   --cases A,B      partial-failures, step-downs: runs these cases only
-  --logs DIR       partial-failures, step-downs: saves the nodes' logs there
+  --logs DIR       partial-failures, provider-faults, step-downs: saves the nodes' logs there
   --out DIR        where report.txt, results.json and the plots go (default bench/results/TIME)
   --json FILE      writes the JSON there too`;
 

@@ -10,7 +10,9 @@ export async function runSuite(folder) {
   setUp();
   setUpSuite(folder);
   const onBed = process.argv.some((word) =>
-    /^--(hosts|delay|mutant)\b|\b(busy-sites|long-link|partial-failures|step-downs)\b/.test(word),
+    /^--(hosts|delay|mutant)\b|\b(busy-sites|long-link|partial-failures|provider-faults|step-downs)\b/.test(
+      word,
+    ),
   );
   const tools = await Promise.all([provideEtcd(), onBed ? provideBedTools() : []]).catch((error) =>
     fail(error.message),

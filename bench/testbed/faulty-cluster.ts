@@ -12,11 +12,12 @@ export async function withFaultyCluster<T>(
   hosts: Hosts,
   logs: string | undefined,
   use: (cluster: MeasuredCluster) => Promise<T>,
+  config: object = {},
 ): Promise<T> {
   const cluster = await MeasuredCluster.start(
     5,
     { ...hosts, env: { HOLDFAST_LOG: 'info' }, onLog: () => undefined },
-    { limits: noLimits, push: { allowed_addresses: ['127.0.0.1'] } },
+    { limits: noLimits, push: { allowed_addresses: ['127.0.0.1'] }, ...config },
     undefined,
     [...nodeFlags, '--import', join(root, 'test/testkit/server/cheap-passwords.js')],
   );

@@ -9,7 +9,7 @@ export const maxRequestBytes = 1_024 * 1_024;
 /** The maximum that is decoded for an unknown caller. A sign-in with the largest passkey response takes a third of it. */
 export const maxAnonymousBytes = 64 * 1_024;
 /** No valid request has this many, and decoding blocks the node. */
-const maxRequestObjects = 20_000;
+export const maxRequestObjects = 20_000;
 /** An unknown field of two bytes would take more than a hundred in memory. */
 export const binaryOptions = { readUnknownFields: false };
 

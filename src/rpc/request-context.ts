@@ -7,8 +7,10 @@ import { encodeRewind } from '../wire/generation.js';
 import type { BackupSchedule } from '../model/types.js';
 import type { RequestSource } from './local-access.js';
 import type { Admission } from './limits/admission.js';
+import { networkOf } from './limits/client-address.js';
 import { RequestDeadline } from './limits/request-deadline.js';
 import type { RequestLimits } from './limits/request-limits.js';
+import type { RequestSize } from './limits/parsed-requests.js';
 import type { NodeView } from './node-view.js';
 
 /** The addresses that clients are given. */
@@ -118,6 +120,16 @@ export class RequestContext<Services = object, Server = object> {
   /** The address of the caller, or of the last untrusted proxy. */
   get address(): string {
     return this.findAddress();
+  }
+
+  /** Stands for the sender of a request that has no token. */
+  get network(): string {
+    return networkOf(this.address);
+  }
+
+  /** Runs `work`, which parses the request and handles it, once it is the sender's turn for memory. Throws SERVER_OVERLOADED. */
+  whileParsed<T>(sender: string, size: RequestSize, work: () => Promise<T>): Promise<T> {
+    return this.limits.parsed.run(sender, size, work, this.time);
   }
 
   get admission(): Admission | undefined {

@@ -134,7 +134,7 @@ export function unary<I extends DescMessage, O extends DescMessage, Who, Service
       const began = call.admission?.admit(policy, call, request);
       let response;
       try {
-        response = await call.limits.decoded.run(request, () => call.time.apply(kind, work));
+        response = await call.time.apply(kind, work);
       } finally {
         if (began !== undefined) call.admission?.finish(policy, began, response !== undefined);
       }
@@ -209,11 +209,9 @@ export function stream<
     open: async (call, message) => {
       const request = message as MessageShape<I>;
       call.admission?.admit(policy, call, request);
-      return call.limits.decoded.run(request, () =>
-        scopeOf(call)(() =>
-          policy.guard(call, policy, request, (who) =>
-            open(call as RequestContext<Services, Server>, request, who),
-          ),
+      return scopeOf(call)(() =>
+        policy.guard(call, policy, request, (who) =>
+          open(call as RequestContext<Services, Server>, request, who),
         ),
       );
     },

@@ -30,10 +30,12 @@ it('keeps no unknown fields of a request, also over Connect', async () => {
   expect(kept).toEqual([undefined, undefined]);
 });
 
-it('refuses long lists while others take the memory, and serves short ones', async () => {
+it('lets long lists wait while others take the memory, and serves short ones', async () => {
   const { released, release } = gate();
   const started = gate();
-  const route = unary(getMessages, 'read', uncheckedSession, () => {
+  const lengths: number[] = [];
+  const route = unary(getMessages, 'read', uncheckedSession, (_, { seqs }) => {
+    lengths.push(seqs.length);
     started.release();
     return released.then(() => ({}));
   });
@@ -46,14 +48,13 @@ it('refuses long lists while others take the memory, and serves short ones', asy
   send(1, 999_900);
   // Large requests wait for the check of their session.
   await started.released;
-  send(2, 1_000);
+  send(2, 10_000);
   send(3, 200);
   await exchange.ping();
+  expect(lengths).toEqual([999_900, 200]);
   release();
   const outcomes = await Promise.all([0, 1, 2, 3].map((id) => exchange.outcome(id)));
-  expect(outcomes).toEqual(['REQUEST_TOO_LARGE', 'OK', 'SERVER_OVERLOADED', 'OK']);
-  send(4, 1_000);
-  expect(await exchange.outcome(4)).toBe('OK');
+  expect(outcomes).toEqual(['REQUEST_TOO_LARGE', 'OK', 'OK', 'OK']);
 });
 
 it('reads 16 pages of an account at a time, and the others afterwards', async () => {

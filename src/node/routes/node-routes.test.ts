@@ -4,7 +4,6 @@ import { accessWith } from '../../../test/testkit/network/peer-access.js';
 import { NodeService, ReadPieceRequestSchema } from '../../api/holdfast/internal/v1/node_pb.js';
 import { NodeHealth } from '../../api/holdfast/v1/cluster_pb.js';
 import { BlobError } from '../../storage/blobs/blob-store.js';
-import { DecodedRequests } from '../../rpc/limits/decoded-requests.js';
 import { RequestContext } from '../../rpc/request-context.js';
 import type { ServerContext } from '../../rpc/request-context.js';
 import type { StreamRoute } from '../../rpc/route.js';
@@ -19,7 +18,6 @@ const failing = (error: Error) => () => ({
 async function readWith(error: Error, cluster: object = {}) {
   const localChunks = { readHere: failing(error), readFromDisk: failing(new Error('only the disk')) };
   const server = {
-    limits: { decoded: new DecodedRequests() },
     cluster: { peerAccess: accessWith('s'), localChunks, ...cluster },
   };
   const call = new RequestContext(server as unknown as ServerContext, 'Bearer s', undefined, () => '');

@@ -50,22 +50,35 @@ export async function screenRequest(
 
 /**
  * For protocols whose token can be in the body. Before a large body is parsed, the request must have a valid token anywhere.
- * Which token counts is decided after parsing. Throws the errors of `callerOf`.
+ * Which token counts is decided after parsing. Returns the sender for `whileParsed`: the token, if there is one. Throws the errors of `callerOf`.
  */
-export async function screenBody(call: RequestContext, body: Buffer, query = ''): Promise<void> {
-  if (body.length <= maxAnonymousBytes) return;
-  const found = `${call.authorization ?? ''} ${query} ${body.toString('latin1')}`.match(tokenPattern);
+export async function screenBody(call: RequestContext, body: Buffer, query = ''): Promise<string> {
+  const tokens = tokensIn(call, body, query);
+  if (body.length <= maxAnonymousBytes) return tokens[0] ?? call.network;
   let refusal = new ChatError('TOKEN_MISSING');
-  for (const token of [...new Set(found)].slice(0, maxTokensTried)) {
+  for (const token of tokens) {
     try {
-      await call.time.apply('read', async () => call.chat.sessions.authenticate(token.replaceAll('\0', '')));
-      return;
+      await call.time.apply('read', async () => call.chat.sessions.authenticate(token));
+      return token;
     } catch (error) {
       if (!(error instanceof ChatError) || error.code !== 'UNAUTHENTICATED') throw error;
       refusal = error;
     }
   }
   throw refusal;
+}
+
+/** The sender for `whileParsed`. A forged token is refused at once, except by a route that needs none. */
+export function senderOf(call: RequestContext, { policy }: ScreenedRoute): string {
+  return isAnonymous(policy) ? call.network : (call.authorization ?? '');
+}
+
+/** Copies them, because a slice of a string would keep the whole body on the heap. */
+function tokensIn({ authorization = '' }: RequestContext, body: Buffer, query: string): readonly string[] {
+  const found = new Set(`${authorization} ${query} ${body.toString('latin1')}`.match(tokenPattern));
+  return [...found]
+    .slice(0, maxTokensTried)
+    .map((token) => Buffer.from(token.replaceAll('\0', '')).toString());
 }
 
 /** The route continues with this session and this read barrier, so the call reads neither twice. */

@@ -17,6 +17,8 @@ export type RequestKind = 'read' | 'change' | 'long';
 export class RequestDeadline {
   private timer: NodeJS.Timeout | undefined;
   private onExpiry: (() => void) | undefined;
+  /** Set once the time was over. Resolves when the work that went on in the background has ended. */
+  overdue: Promise<unknown> | undefined;
 
   /** `milliseconds`: undefined for no limit. */
   constructor(private readonly milliseconds: number | undefined) {}
@@ -39,7 +41,9 @@ export class RequestDeadline {
   async apply<T>(kind: RequestKind, work: () => Promise<T>): Promise<T> {
     if (this.milliseconds === undefined || kind === 'long') return work();
     return new Promise((resolve, reject) => {
+      let ended: Promise<void> | undefined = undefined;
       this.onExpiry = () => {
+        this.overdue = Promise.all([this.overdue, ended]);
         reject(new ChatError(kind === 'read' ? 'STORE_UNAVAILABLE' : 'OUTCOME_UNKNOWN'));
       };
       this.resume();
@@ -47,7 +51,7 @@ export class RequestDeadline {
         this.onExpiry = undefined;
         this.pause();
       };
-      work().then(resolve, reject).finally(end);
+      ended = work().then(resolve, reject).finally(end);
     });
   }
 }

@@ -6,7 +6,7 @@ import type { Caller, Time } from '../../chat/context/types.js';
 import { ChatError, isRefusal } from '../../chat/errors/chat-error.js';
 import type { Reason } from '../../chat/errors/chat-error.js';
 import { networkOf, sourceNetwork } from './client-address.js';
-import { DecodedRequests } from './decoded-requests.js';
+import { ParsedRequests } from './parsed-requests.js';
 import { ReceiveWindows } from './receive-windows.js';
 import { RequestMemory } from './request-memory.js';
 
@@ -74,14 +74,14 @@ export class RequestLimits {
   private readonly streams = new Open();
   private readonly connections = new Open();
   private readonly pages = new KeyedSemaphore(maxPages);
-  readonly decoded = new DecodedRequests();
   readonly windows: ReceiveWindows;
 
   constructor(
     private readonly config: LimitsConfig,
     now: () => Time,
-    /** The memory of all calls. */
+    /** The buffers of all requests and responses. */
     readonly memory = new RequestMemory(),
+    readonly parsed = new ParsedRequests(),
   ) {
     this.windows = new ReceiveWindows(memory);
     const limit = (rate: Rate | undefined) => rate && new RateLimit(rate, now);

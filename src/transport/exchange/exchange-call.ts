@@ -1,8 +1,10 @@
+import type { Message } from '@bufbuild/protobuf';
 import type { Taker } from '../../chat/delivery/delivery.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { asBuffer } from '../../platform/as-buffer.js';
 import { encodeBinary } from '../../platform/protobuf/binary.js';
-import { needsScreening, screenRequest } from '../../rpc/auth/screen-request.js';
+import { needsScreening, screenRequest, senderOf } from '../../rpc/auth/screen-request.js';
+import { binarySize } from '../../rpc/request-size.js';
 import { parseBinary } from '../../rpc/parse-request.js';
 import { Refusal } from '../../rpc/refusal.js';
 import type { RequestContext } from '../../rpc/request-context.js';
@@ -46,7 +48,7 @@ export class ExchangeCall implements Taker<unknown> {
     this.timer = setTimeout(() => this.abort(new ChatError('REQUEST_TIMED_OUT')), milliseconds);
   }
 
-  /** Unless the request is large, enters the route before it returns. A send takes its turn there, so sends keep the order in which they start. */
+  /** Unless the request is large or waits for memory, enters the route before it returns. A send takes its turn there, so sends keep the order in which they start. */
   start(context: RequestContext, body: Uint8Array, running: RunningRequest): void {
     this.running = running;
     void this.run(context, body);
@@ -90,12 +92,16 @@ export class ExchangeCall implements Taker<unknown> {
     const { route } = this;
     try {
       if (needsScreening(context, route, body.length)) await screenRequest(context, route, asBuffer(body));
-      const request = parseBinary(route.method.input, body);
+      const { input, output } = route.method;
+      const whileParsed = <T>(handle: (call: RequestContext, request: Message) => Promise<T>) =>
+        context.whileParsed(senderOf(context, route), binarySize(input, body), () =>
+          handle(context, parseBinary(input, body)),
+        );
       if (route.kind === 'unary') {
-        this.succeed(encodeBinary(route.method.output, await route.handle(context, request)));
+        this.succeed(encodeBinary(output, await whileParsed(route.handle)));
         return;
       }
-      this.stream = await route.open(context, request);
+      this.stream = await whileParsed(route.open);
       if (this.responded) this.succeed(noBytes);
       else this.pull();
     } catch (error) {

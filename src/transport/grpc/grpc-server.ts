@@ -34,6 +34,8 @@ import { peerHeaders } from '../peer-channel/peer-headers.js';
 import { PskAcceptor } from '../peer-channel/psk-acceptor.js';
 import { admitConnections } from '../network/admit-connections.js';
 import { correctDate } from '../network/correct-date.js';
+import { senderOf } from '../../rpc/auth/screen-request.js';
+import { binarySize } from '../../rpc/request-size.js';
 import { maxRequestBytes, parseBinary } from '../../rpc/parse-request.js';
 import { RequestContext } from '../../rpc/request-context.js';
 import type { ServerContext } from '../../rpc/request-context.js';
@@ -351,7 +353,11 @@ function withRequest<T>(
   given: GrpcRequest & { readonly request: Bytes },
   handle: (call: RequestContext, request: Message) => Promise<T>,
 ): Promise<T> {
-  const act = (bytes: Bytes) => handle(call, parseBinary(route.method.input, bytes));
+  const { input } = route.method;
+  const act = (bytes: Bytes) =>
+    call.whileParsed(senderOf(call, route), binarySize(input, bytes), () =>
+      handle(call, parseBinary(input, bytes)),
+    );
   const screened = screenSingle({ call, route }, streamOf(given), given.request);
   return screened instanceof Promise ? screened.then(act) : act(screened);
 }

@@ -8,6 +8,7 @@ import { send } from '../../rpc/http/replies.js';
 import { endpoint } from '../../rpc/http/endpoint.js';
 import type { Endpoint, HttpContext } from '../../rpc/http/endpoint.js';
 import { bodyOf } from '../../rpc/http/request-body.js';
+import { textSize } from '../../rpc/request-size.js';
 
 /** The longest SMS has 1,600 characters, which a form encodes in up to 9 bytes each. */
 const maxBytes = 32 * 1_024;
@@ -51,9 +52,10 @@ async function handleCallback(
     }
     const { pagingCallbacks } = call.chat;
     const signature = String(request.headers['x-twilio-signature'] ?? '');
-    const callback = { target: request.url ?? '', body: body.toString(), signature };
-    const { status, text, isXml } = await call.time.apply('change', async () =>
-      receiver.receive(callback, pagingCallbacks),
+    const receive = async () =>
+      receiver.receive({ target: request.url ?? '', body: body.toString(), signature }, pagingCallbacks);
+    const { status, text, isXml } = await call.whileParsed(call.network, textSize(body), async () =>
+      call.time.apply('change', receive),
     );
     if (status === 200) running.succeed();
     else running.fail(new ChatError('REQUEST_MALFORMED'), () => call.address);

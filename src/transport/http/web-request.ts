@@ -14,8 +14,8 @@ type Format = {
   readonly encoding: string;
 };
 
-/** Returns the bytes to decode, like `screenRequest`. Throws ConnectError. */
-export type Screen = (bytes: Buffer, encoding: string | undefined) => Promise<Buffer>;
+/** Returns the bytes to decode, like `screenRequest`, once there is memory to parse them. Throws ConnectError. */
+export type Screen = (bytes: Buffer, encoding: string | undefined, isJson: boolean) => Promise<Buffer>;
 
 const envelopeBytes = 5;
 const maxMessageBytes = envelopeBytes + maxRequestBytes;
@@ -77,8 +77,7 @@ async function* checked(
       ? open(body)
       : { bytes: body, isCompressed: encoding !== 'identity' };
     if (isCompressed && encoding === 'identity') throw new ChatError('REQUEST_MALFORMED');
-    const message = await screen(bytes, isCompressed ? encoding : undefined);
-    if (message !== body) hold.add(message.length);
+    const message = await screen(bytes, isCompressed ? encoding : undefined, format.json);
     if (format.json) parseJson(input, message);
     else parseBinary(input, message);
     if (format.enveloped) yield envelopeHead(message.length);

@@ -18,11 +18,13 @@ import type { Chat } from '../../features/create-chat.js';
 import { features } from '../../features/features.js';
 import { isSameBytes } from '../../platform/text/same-bytes.js';
 import { withReadBarrier } from '../../storage/kv/read-barrier.js';
-import { screenRequest } from '../../rpc/auth/screen-request.js';
+import { screenRequest, senderOf } from '../../rpc/auth/screen-request.js';
 import { ownOrigin } from '../../rpc/auth/service-origin.js';
 import { Exchanges } from '../exchange/exchanges.js';
 import { ClientAddresses } from '../../rpc/limits/client-address.js';
 import type { MemoryHold, Connection } from '../../rpc/limits/request-memory.js';
+import type { RequestDeadline } from '../../rpc/limits/request-deadline.js';
+import { binarySize, textSize } from '../../rpc/request-size.js';
 import { TcpPort } from '../network/tcp-port.js';
 import { createHttpsServer } from '../network/tls-server.js';
 import type { ServerCertificates } from '../network/tls-server.js';
@@ -79,6 +81,8 @@ type CallContext = Pick<HandlerContext, 'requestHeader' | 'signal' | 'values'>;
 const callerAddress = createContextKey('');
 const callerIsLocal = createContextKey<() => boolean>(() => false);
 const screening = createContextKey<Screening | undefined>(undefined);
+/** Releases the memory of the parsed request. Only the first call counts. */
+const releaseParsed = createContextKey<(deadline?: RequestDeadline) => void>(() => undefined);
 /** Aborts when the caller does not read. */
 const slowReader = createContextKey(new AbortController().signal);
 
@@ -225,10 +229,14 @@ export class WebServer {
         .set(callerIsLocal, () => this.isLocal(request))
         .set(slowReader, slow.signal);
       const call = universalRequestFromNodeRequest(request, response, undefined, values);
-      const screen = this.screen(method.method, { requestHeader: call.header, signal: call.signal, values });
+      const screen = this.screen(
+        method.method,
+        { requestHeader: call.header, signal: call.signal, values },
+        hold,
+      );
       const { body, ...answer } = await method(
         explainable({ ...call, body: chunksToEnd(request, response) }, method.method, hold, screen),
-      );
+      ).finally(() => values.get(releaseParsed)());
       const cutOff = () => {
         slow.abort();
         endResponse(response);
@@ -293,7 +301,7 @@ export class WebServer {
     for (const route of routes) {
       if (route.kind === 'unary') {
         router.rpc(route.method, (request: Message, context) =>
-          this.watched(route.method.name, context, () => route.handle(this.call(context), request)),
+          this.watched(route.method.name, context, () => this.withRequest(context, request, route.handle)),
         );
       } else if (route.kind === 'stream') {
         router.rpc(route.method, (request: Message, context) => this.stream(route, request, context));
@@ -310,7 +318,7 @@ export class WebServer {
     let failure: unknown;
     let end: (() => void) | undefined;
     try {
-      const { items, onEnd } = await route.open(this.call(context), request);
+      const { items, onEnd } = await this.withRequest(context, request, route.open);
       end = onEnd;
       for await (const item of items) {
         if (context.signal.aborted) break;
@@ -329,6 +337,19 @@ export class WebServer {
     }
   }
 
+  private async withRequest<T>(
+    context: HandlerContext,
+    request: Message,
+    handle: (call: RequestContext, request: Message) => Promise<T>,
+  ): Promise<T> {
+    const call = this.call(context);
+    try {
+      return await handle(call, request);
+    } finally {
+      context.values.get(releaseParsed)(call.time);
+    }
+  }
+
   private async watched<T>(name: string, { values }: HandlerContext, act: () => Promise<T>): Promise<T> {
     const running = this.log.begin(name);
     try {
@@ -341,13 +362,19 @@ export class WebServer {
   }
 
   /** Connect decodes a request before it calls the route, so this runs while the body is read. */
-  private screen(method: DescMethod, context: CallContext): Screen {
+  private screen(method: DescMethod, context: CallContext, hold: MemoryHold): Screen {
     const policy = this.policyOf(method);
-    return async (bytes, encoding) => {
+    return async (bytes, encoding, isJson) => {
       const call = this.call(context);
       try {
         const screened = await screenRequest(call, { method, policy }, bytes, encoding);
         context.values.set(screening, call.screening);
+        if (screened !== bytes) hold.add(screened.length);
+        const size = isJson ? textSize(screened) : binarySize(method.input, screened);
+        context.values.set(
+          releaseParsed,
+          await call.limits.parsed.begin(senderOf(call, { method, policy }), size),
+        );
         return screened;
       } catch (error) {
         throw this.log

@@ -5,11 +5,13 @@ import type { Chat } from '../../features/create-chat.js';
 import { authenticate } from '../../rpc/auth/authenticate.js';
 import { screenBody } from '../../rpc/auth/screen-request.js';
 import { isDisconnected } from '../../rpc/http/request-stream.js';
+import { textSize } from '../../rpc/request-size.js';
 import { RequestContext } from '../../rpc/request-context.js';
 import { parseArguments } from './arguments.js';
 import { errorName } from './error-names.js';
 import { uploadPath } from './file-methods.js';
 import { SlackError } from './method.js';
+import type { SlackMethod } from './method.js';
 import { slackMethods } from './methods.js';
 import { originOf } from './origin.js';
 import { isRetrying } from '../../rpc/http/retrying-senders.js';
@@ -99,16 +101,26 @@ async function replyOf(
 }
 
 async function callMethod(
-  { call: base, policyOf }: SlackContext,
+  context: SlackContext,
   request: IncomingMessage,
   response: ServerResponse,
   { name, query, read }: { name: string; query: string; read: () => Promise<Buffer> },
 ): Promise<object> {
+  const { call } = context;
   const method = slackMethods.get(name);
   if (!method) throw new SlackError('unknown_method');
-  const origin = originOf(request, base);
+  const origin = originOf(request, call);
   const body = await read();
-  await screenBody(base, body, query);
+  const work = async () => runMethod(context, request, response, { method, origin, query, body });
+  return call.whileParsed(await screenBody(call, body, query), textSize(body), work);
+}
+
+async function runMethod(
+  { call: base, policyOf }: SlackContext,
+  request: IncomingMessage,
+  response: ServerResponse,
+  { method, origin, query, body }: { method: SlackMethod; origin: string; query: string; body: Buffer },
+): Promise<object> {
   const args = parseArguments(body, request.headers['content-type'], query);
   const token = args.text('token');
   const authorization = token === '' ? base.authorization : `Bearer ${token}`;

@@ -1,6 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { fieldsOf } from '../../chat/tables/stored-content.js';
 import { bodyOf } from '../../rpc/http/request-body.js';
+import { textSize } from '../../rpc/request-size.js';
 import { parseArguments, parseJson } from './arguments.js';
 import { originOf } from './origin.js';
 import { responsePath } from './socket-mode/paths.js';
@@ -24,7 +25,9 @@ export async function handleSlackResponse(
       return typeof given.payload === 'string' ? fieldsOf(parseJson(given.payload)) : given;
     };
     const warnings = new Warnings();
-    await respond({ call, origin: originOf(request, call), warnings }, ticket, parse);
+    await call.whileParsed(call.network, textSize(bytes), async () =>
+      respond({ call, origin: originOf(request, call), warnings }, ticket, parse),
+    );
     return warnings.addedTo({});
   });
 }

@@ -1,8 +1,10 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { scimPath } from '../../../model/scim.js';
+import { countJson } from '../../../platform/text/count-json.js';
 import type { HttpContext } from '../../../rpc/http/endpoint.js';
 import { endpoint } from '../../../rpc/http/endpoint.js';
 import { bodyOf } from '../../../rpc/http/request-body.js';
+import { textSize } from '../../../rpc/request-size.js';
 import type { RequestContext } from '../../../rpc/request-context.js';
 import { scimLimits } from './limits.js';
 import type { ScimResponse } from './protocol.js';
@@ -37,6 +39,7 @@ export async function handleScim(
   const running = log.begin('Scim');
   let known: ScimAccess | undefined;
   let body = '';
+  let release: ((deadline: Call['time']) => void) | undefined;
   let result: ScimResponse;
   try {
     const { scim } = call.chat;
@@ -48,7 +51,9 @@ export async function handleScim(
       throw new ScimError(401, 'This token was replaced or revoked. Give the provider a new one.');
     if (verdict !== 'valid')
       throw new ScimError(401, 'Send the token from "holdfast admin scim-token" as a bearer token.');
-    body = (await bodyOf(request, hold, scimLimits.bodyBytes)).toString();
+    const bytes = await bodyOf(request, hold, scimLimits.bodyBytes);
+    release = await call.limits.parsed.begin(token, textSize(bytes));
+    body = bytes.toString();
     const { respond } = await import('./protocol.js');
     const asked = { method, base: scimUrl(call), target, body };
     result = await call.time.apply(isChange ? 'change' : 'read', async () => respond(scim, asked));
@@ -74,6 +79,8 @@ export async function handleScim(
     await noteWithin(call, async () =>
       known?.note(isProbe ? { kind: 'read' } : { kind: 'error', text, subject }),
     );
+  } finally {
+    release?.(call.time);
   }
   const json = result.body && JSON.stringify(result.body);
   hold.add(json?.length ?? 0);
@@ -101,7 +108,7 @@ function subjectsOf(target: string, resource: unknown): readonly string[] {
 
 function parsed(body: string): unknown {
   try {
-    return JSON.parse(body.trim());
+    return countJson(body).values > scimLimits.bodyValues ? undefined : JSON.parse(body.trim());
   } catch {
     return undefined;
   }

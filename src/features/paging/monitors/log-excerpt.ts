@@ -20,5 +20,6 @@ export function logExcerpt(log: string): string {
     .trimEnd();
   const end = text.split('\n').slice(-maxLogLines).join('\n');
   const shown = end.length > maxLogLength ? `…${end.slice(1 - maxLogLength)}` : end;
-  return shown.replace(/^\n+/, '').toWellFormed();
+  // The copy is well-formed. A slice would also keep the whole log on the heap.
+  return Buffer.from(shown.replace(/^\n+/, '')).toString();
 }

@@ -12,6 +12,7 @@ import type { Chat } from '../../../features/create-chat.js';
 import { withReadBarrier } from '../../../storage/kv/read-barrier.js';
 import { congestedBytes, silenceTimeout } from '../../exchange/exchange-limits.js';
 import { MeteredWebSocket, normalClosure } from '../../exchange/metered-websocket.js';
+import { textSize } from '../../../rpc/request-size.js';
 import type { MemoryHold } from '../../../rpc/limits/request-memory.js';
 import { maxRequestBytes } from '../../../rpc/parse-request.js';
 import { Refusal } from '../../../rpc/refusal.js';
@@ -103,10 +104,17 @@ export class Connection extends MeteredWebSocket {
       this.onError(new ChatError('REQUEST_TOO_LARGE'));
       return;
     }
+    const { base, bot } = this.context;
+    base.limits.parsed
+      .run(bot.sessionId, textSize(data), async () => this.take(data))
+      .catch((error: unknown) => this.onError(error));
+  }
+
+  private async take(data: Buffer): Promise<void> {
     try {
       const { envelope_id: id, payload } = fieldsOf(parseJson(data.toString()));
       const sent = typeof id === 'string' ? this.sent.get(id) : undefined;
-      if (sent && !sent.isConfirmed) void this.confirm(sent, payload);
+      if (sent && !sent.isConfirmed) await this.confirm(sent, payload);
     } catch {
       this.onError(new ChatError('REQUEST_MALFORMED'));
     }

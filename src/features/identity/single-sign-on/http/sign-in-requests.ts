@@ -12,6 +12,7 @@ import { Refusal } from '../../../../rpc/refusal.js';
 import type { ServerContext } from '../../../../rpc/request-context.js';
 import { escapeHtml, sendPlainPage } from '../../../../rpc/http/plain-page.js';
 import { bodyOf } from '../../../../rpc/http/request-body.js';
+import { textSize } from '../../../../rpc/request-size.js';
 import { securityHeaders } from '../../../../rpc/http/security-headers.js';
 import { detourParameter, signInDetour } from './sign-in-detour.js';
 
@@ -41,13 +42,16 @@ async function handleSignIn(
   const language = /^\s*de\b/i.test(request.headers['accept-language'] ?? '') ? 'de' : 'en';
   const { t } = serverMessages[language];
   try {
-    const body = new URLSearchParams(isPost ? String(await bodyOf(request, hold, maxBody)) : '');
-    if (step === 'notice' && isPost) await takeNotice(base, provider, body, response);
-    else if (step === 'back' && !isPost)
-      await comeBack(base, provider, new URLSearchParams(query), request, response, language);
-    else if (path === signInPath && isPost) await confirm(base, body, request, response, language);
-    else if (path === signInPath) await ask(base, new URLSearchParams(query), request, response, language);
-    else response.writeHead(path === signInPath || step ? 405 : 404).end();
+    const bytes = isPost ? await bodyOf(request, hold, maxBody) : Buffer.alloc(0);
+    await base.whileParsed(base.network, textSize(bytes), async () => {
+      const body = new URLSearchParams(String(bytes));
+      if (step === 'notice' && isPost) await takeNotice(base, provider, body, response);
+      else if (step === 'back' && !isPost)
+        await comeBack(base, provider, new URLSearchParams(query), request, response, language);
+      else if (path === signInPath && isPost) await confirm(base, body, request, response, language);
+      else if (path === signInPath) await ask(base, new URLSearchParams(query), request, response, language);
+      else response.writeHead(path === signInPath || step ? 405 : 404).end();
+    });
   } catch (error) {
     const refusal = Refusal.from(error).error;
     const content = `<p>${escapeHtml(t('signIn.failed', { reason: refusal.reason, message: refusal.message }))}</p><p><a href="/">${t('signIn.home')}</a></p>`;
@@ -182,7 +186,7 @@ function originOf({ headers }: IncomingMessage, addresses: Base['addresses']): s
     .find((origin) => origin !== undefined);
 }
 
-function statusOf({ code }: ChatError): number {
+function statusOf({ code, reason }: ChatError): number {
   if (code === 'NOT_FOUND') return 404;
-  return code === 'UNAVAILABLE' || code === 'INTERNAL' ? 503 : 400;
+  return code === 'UNAVAILABLE' || code === 'INTERNAL' || reason === 'SERVER_OVERLOADED' ? 503 : 400;
 }

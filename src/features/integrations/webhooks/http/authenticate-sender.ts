@@ -1,7 +1,7 @@
 import type { Caller } from '../../../../chat/context/types.js';
 import { isRefusal } from '../../../../chat/errors/chat-error.js';
 import type { HttpContext } from '../../../../rpc/http/endpoint.js';
-import type { Refusals } from '../refusals.js';
+import type { Refusals, RefusedRequest } from '../refusals.js';
 import type { Webhooks } from '../webhooks.js';
 
 export type WebhookContext = HttpContext<{ readonly webhooks: Webhooks; readonly refusals: Refusals }>;
@@ -16,4 +16,20 @@ export async function authenticateSender({ call }: WebhookContext, token: string
       await call.time.apply('change', async () => refusals.reportRevoked(token));
     throw error;
   }
+}
+
+/** Tells the owners of an alert for which there was no memory. Never throws, so that the sender is told to retry. */
+export async function reportOverload(
+  context: WebhookContext,
+  token: string,
+  refused: Omit<RefusedRequest, 'body'>,
+): Promise<void> {
+  const { call } = context;
+  await authenticateSender(context, token)
+    .then(async (caller) =>
+      call.time.apply('change', async () =>
+        call.chat.refusals.report(caller, { ...refused, body: () => '' }),
+      ),
+    )
+    .catch(() => undefined);
 }

@@ -1,14 +1,15 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Caller } from '../../../../chat/context/types.js';
-import { ChatError } from '../../../../chat/errors/chat-error.js';
+import { ChatError, isRefusal } from '../../../../chat/errors/chat-error.js';
 import { screenBody } from '../../../../rpc/auth/screen-request.js';
 import { jsonReply, sendHeld } from '../../../../rpc/http/replies.js';
 import type { Reply } from '../../../../rpc/http/replies.js';
 import { bodyOf, maxBodyBytes } from '../../../../rpc/http/request-body.js';
 import { isAbandoned } from '../../../../rpc/http/webhook-relay.js';
+import { textSize } from '../../../../rpc/request-size.js';
 import { PayloadError } from '../../bots/payloads/payload.js';
 import type { KeyedPost } from '../formats/incoming-post.js';
-import { authenticateSender } from './authenticate-sender.js';
+import { authenticateSender, reportOverload } from './authenticate-sender.js';
 import type { WebhookContext } from './authenticate-sender.js';
 import { payloadIn } from './webhook-body.js';
 
@@ -30,8 +31,8 @@ export type EventApi = {
   refused(failure: Failure, problem: string): readonly [status: number, body: object];
 };
 
-/** `text`: as much as has been read, also of a body that is too large. */
-type Body = { readonly whole: () => Promise<Buffer>; readonly text: () => string };
+/** `received`: as much as has been read, also of a body that is too large. */
+type Body = { readonly whole: () => Promise<Buffer>; readonly received: () => Buffer };
 
 const failures: Partial<Record<string, Failure>> = {
   UNAUTHENTICATED: 'unauthenticated',
@@ -48,14 +49,18 @@ export function eventHandler(
 ): (context: WebhookContext, request: IncomingMessage, response: ServerResponse) => Promise<void> {
   return async (context, request, response) => {
     let body: Promise<Buffer> | undefined;
-    const chunks: Buffer[] = [];
+    let chunks: Buffer[] = [];
     const keep = (chunk: Buffer): Buffer => {
       chunks.push(chunk);
       return chunk;
     };
     const read = {
-      whole: async () => (body ??= bodyOf(request, context.hold, maxBodyBytes, keep)),
-      text: () => Buffer.concat(chunks).toString(),
+      whole: async () =>
+        (body ??= bodyOf(request, context.hold, maxBodyBytes, keep).then((whole) => {
+          chunks = [whole];
+          return whole;
+        })),
+      received: () => Buffer.concat(chunks),
     };
     await sendHeld(context, request, response, async (current) => replyTo(api, current, request, read));
   };
@@ -76,7 +81,7 @@ async function replyTo(
     const reply =
       relay && target !== undefined
         ? await relay.send(target, request, await read.whole(), isAbandoned(request))
-        : await apply(api, context, request, read);
+        : await applyInTurn(api, context, request, read);
     running.succeed();
     return reply;
   } catch (cause) {
@@ -96,26 +101,53 @@ async function replyTo(
   }
 }
 
-async function apply(
+async function applyInTurn(
   api: EventApi,
   context: WebhookContext,
   request: IncomingMessage,
   read: Body,
 ): Promise<Reply> {
   const { call } = context;
+  let body: Buffer;
+  let sender: string;
+  let fault: unknown;
+  try {
+    body = await read.whole();
+    sender = await screenBody(call, body, `${request.url} ${request.headers.authorization}`);
+  } catch (error) {
+    [body, sender, fault] = [read.received(), call.network, error];
+  }
+  try {
+    return await call.whileParsed(sender, textSize(body), async () =>
+      apply(api, context, request, body, fault),
+    );
+  } catch (error) {
+    if (isRefusal(error, 'SERVER_OVERLOADED'))
+      await reportOverload(context, sender, { error, format: api.format, isAlert: true });
+    throw error;
+  }
+}
+
+/** `readFault`: why the body must not be parsed, if there is a reason. */
+async function apply(
+  api: EventApi,
+  context: WebhookContext,
+  request: IncomingMessage,
+  body: Buffer,
+  readFault: unknown,
+): Promise<Reply> {
+  const { call } = context;
   const { webhooks, refusals } = call.chat;
   const { format } = api;
   let json: unknown;
-  let fault: unknown;
+  let fault = readFault;
   try {
-    const body = await read.whole();
-    await screenBody(call, body, `${request.url} ${request.headers.authorization}`);
-    json = payloadIn(body);
+    if (fault === undefined) json = payloadIn(body);
   } catch (error) {
     // Without a body that can be parsed, the request may still show who has sent it.
     fault = error;
   }
-  const { text } = read;
+  const text = (): string => body.toString();
   const token = api.tokenOf(request, json) || (fault === undefined ? '' : tokenIn(text()));
   if (token === '') throw (fault as Error | undefined) ?? new ChatError('TOKEN_MISSING');
   const caller: Caller = await authenticateSender(context, token);

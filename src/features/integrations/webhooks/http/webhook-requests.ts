@@ -1,6 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { PayloadError } from '../../bots/payloads/payload.js';
-import { ChatError } from '../../../../chat/errors/chat-error.js';
+import { ChatError, isRefusal } from '../../../../chat/errors/chat-error.js';
 import type { StatusCode } from '../../../../chat/errors/chat-error.js';
 import type { HttpContext } from '../../../../rpc/http/endpoint.js';
 import { isRetrying } from '../../../../rpc/http/retrying-senders.js';
@@ -9,11 +9,12 @@ import { AlertBody } from './alert-body.js';
 import { jsonReply, sendHeld } from '../../../../rpc/http/replies.js';
 import type { Reply } from '../../../../rpc/http/replies.js';
 import { bodyOf, maxBodyBytes } from '../../../../rpc/http/request-body.js';
+import { textSize } from '../../../../rpc/request-size.js';
 import { payloadIn } from './webhook-body.js';
 import type { Caller } from '../../../../chat/context/types.js';
 import { toolNamedBy } from '../formats/monitoring-tools.js';
 import type { WebhookRequest } from '../webhooks.js';
-import { authenticateSender } from './authenticate-sender.js';
+import { authenticateSender, reportOverload } from './authenticate-sender.js';
 import type { WebhookContext } from './authenticate-sender.js';
 
 type Post = {
@@ -37,6 +38,7 @@ const byReason: Partial<Record<string, Answer>> = {
   SESSION_EXPIRED: removed,
   CONVERSATION_NOT_FOUND: { status: 404, word: 'channel_not_found' },
   REQUEST_TOO_LARGE: { status: 413, word: 'invalid_payload' },
+  SERVER_OVERLOADED: { status: 503, word: 'service_unavailable' },
   STORE_FULL: { status: 503, word: 'service_unavailable' },
 };
 const byCode: Partial<Record<StatusCode, Answer>> = {
@@ -84,7 +86,7 @@ async function replyTo(post: Post, context: WebhookContext): Promise<Reply> {
     // A browser or a link preview opens the URL without having an alert to send.
     if (misuse && !['POST', 'PUT', 'PATCH'].includes(request.method ?? ''))
       throw new PayloadError(misuse.text);
-    const number = await apply(context, await authenticateSender(context, token), post);
+    const number = await applyInTurn(context, await authenticateSender(context, token), post);
     running.succeed();
     // Alertmanager takes nothing but exactly this text for success.
     if (request.headers.accept !== 'application/json')
@@ -127,6 +129,21 @@ function misuseOf(
     text: `invalid_method: use ${methods.join(' or ')}`,
     headers: { allow: methods.join(', ') },
   };
+}
+
+async function applyInTurn(context: WebhookContext, caller: Caller, post: Post): Promise<number> {
+  const { call } = context;
+  // `apply` reports a body that can't be read.
+  const size = textSize(await post.body().catch(() => Buffer.alloc(0)));
+  try {
+    return await call.whileParsed(post.token, size, async () => apply(context, caller, post));
+  } catch (error) {
+    if (isRefusal(error, 'SERVER_OVERLOADED') && post.seq === undefined) {
+      const format = toolNamedBy(post.request.headers['user-agent'] ?? '');
+      await reportOverload(context, post.token, { error, format, isAlert: format !== '' });
+    }
+    throw error;
+  }
 }
 
 /** Returns the number of the message. */

@@ -5,7 +5,7 @@
  */
 export const configKeys = {
   '': {
-    host: 'address to listen on. With `0.0.0.0` or `::`, clients get the address of a node, the host name of a single server, or a name from `tls`',
+    host: 'address to listen on. With `0.0.0.0` or `::`, clients get the host name, a name from `tls`, or the address of a node in a cluster with `url`',
     port: 'gRPC port. Use 0 to pick a free port',
     web_port: 'web port. Use 0 to pick a free port',
     server_data:

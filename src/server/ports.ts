@@ -197,7 +197,8 @@ export class Ports implements Component {
   private get ownName(): string {
     const { grpc: certificates } = this.parts.certificates;
     const { config } = this.parts;
-    const host = nodeHost(config);
+    // Without a public URL, single sign-on and passkeys are tied to the announced names, which therefore must not change.
+    const host = config.url === undefined ? undefined : nodeHost(config);
     // Unlike the machine's name, the node's address is known to work on other machines.
     const address = host === undefined || host === 'localhost' || isLoopback(host) ? undefined : host;
     return certificates

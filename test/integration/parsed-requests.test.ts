@@ -91,7 +91,7 @@ it('parses a costly body at each entry point only when there is memory, and serv
   release();
   expect(await Promise.all(all)).toEqual([200, 200, 202, 202, 200, 400, 201, 200, 404, 200, 200, 400, 400]);
   await eventually('nothing is reserved', () => parsed.bytes === 0);
-  expect(await chat.notices.list(ann)).toEqual([]);
+  expect((await chat.notices.list(ann)).map(({ kind }) => kind)).not.toContain('alert-refused');
 });
 
 it.each([

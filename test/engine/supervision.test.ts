@@ -41,7 +41,7 @@ describe('a member', () => {
       );
     }
     expect(states.map(({ name }) => name)).toEqual(Array(3).fill(['restarting', 'running']).flat());
-    expect(states[4]).toEqual({ name: 'restarting', reason: 'signal SIGKILL', attempt: 3 });
+    expect(states[4]).toEqual({ name: 'restarting', reason: 'signal SIGKILL', attempt: 3, isPlanned: false });
     const delays = cluster.log.lines.flatMap(({ fields }) => ('delay' in fields ? [fields.delay] : []));
     expect(delays).toEqual([20, 40, 80]);
     await engine.whenServing();

@@ -1,7 +1,9 @@
 import { randomBytes } from 'node:crypto';
+import { readFileSync } from 'node:fs';
 import { expect, it, onTestFinished } from 'vitest';
 import { ServiceEdge } from '../../harness/bed/service-edge.js';
 import { eventually } from '../../harness/deadline.js';
+import { waysOf } from '../../harness/network.js';
 import { partialFaults } from '../../harness/partial-faults.js';
 import type { PartialFaultName } from '../../harness/partial-faults.js';
 import { nameOf, processTree } from '../../harness/process-tree.js';
@@ -182,5 +184,32 @@ describeOnBed('holdfast node step-down', () => {
     await page(leader);
     await stepDown('--end');
     await expect.poll(async () => (await leaderFor()).id, slowly).toBe(second.id);
+  }, 300_000);
+});
+
+/** How many of the host's established connections lead to another host's Raft port. */
+function raftConnections({ pid, raftPort }: TestNode): number {
+  const rows = readFileSync(`/proc/${pid}/net/tcp`, 'utf8').matchAll(/(\w{8}):\w{4} (\w{8}):(\w{4}) 01 /g);
+  return [...rows].filter(([, own, other, port = '']) => own !== other && parseInt(port, 16) === raftPort)
+    .length;
+}
+
+describeOnBed('a network outage (G19)', () => {
+  it('leaves no Raft stream that waits in the backoff of TCP, twice in a row', async () => {
+    const { cluster, caller, leader, page } = await team(3);
+    const { nodes, network } = cluster;
+    const ways = nodes.flatMap(({ number }) => waysOf(number, 3).filter(([from]) => from === number));
+    for (let outage = 0; outage < 2; outage += 1) {
+      await eventually('the streams are open', () => nodes.every((node) => raftConnections(node) >= 4));
+      for (const way of ways) await network.block(...way);
+      await eventually(
+        'the streams are gone',
+        () => nodes.every((node) => raftConnections(node) === 0),
+        timeout,
+      );
+      for (const way of ways) await network.unblock(...way);
+      await page(leader);
+      await cluster.healthy(caller);
+    }
   }, 300_000);
 });

@@ -259,6 +259,11 @@ export class Engine {
     return this.current;
   }
 
+  /** Milliseconds that the member's last start took. Undefined unless it runs. */
+  get startDuration(): number | undefined {
+    return this.current.name === 'running' ? this.member?.startDuration : undefined;
+  }
+
   /** Calls the listener with each new state. Returns a function that stops this. */
   onState(listener: (state: EngineState) => void): () => void {
     this.listeners.add(listener);

@@ -12,6 +12,8 @@ export const wholeWatches: Since = { 4: 34, 5: 15 };
 export const durableSnapshots: Since = { 5: 35, 6: 15, 7: 2 };
 /** Syncs the folder after a defragmentation. For older versions the node does that, a moment later. */
 export const durableDefragmentation: Since = { 5: 37, 6: 18, 7: 5 };
+/** Gives up a Raft stream after 5 s of silence. For older versions the node restarts the member instead. */
+export const streamTimeouts: Since = { 4: 0, 5: 37, 6: 18, 7: 5 };
 /** Fixes stale reads from a leader that has been removed. Whether early 3.6 and 3.7 have the fault is unknown. */
 export const safeLeaderRemoval: Since = { 5: 36 };
 /** The minor versions that the etcd project still maintains. 3.4 ended with 3.4.45. */

@@ -29,8 +29,13 @@ export type MemberState =
   | { readonly name: 'starting' }
   /** The process has loaded its data and takes part in the cluster. It may not know a leader. */
   | { readonly name: 'running'; readonly pid: number }
-  /** The process has ended unexpectedly. The next one has not started yet, or does not answer yet. */
-  | { readonly name: 'restarting'; readonly reason: string; readonly attempt: number }
+  /** The process has ended. The next one has not started yet, or does not answer yet. `isPlanned`: see `restart`. */
+  | {
+      readonly name: 'restarting';
+      readonly reason: string;
+      readonly attempt: number;
+      readonly isPlanned: boolean;
+    }
   /** The process was told to end. */
   | { readonly name: 'stopping' };
 
@@ -93,6 +98,8 @@ const renameMessages = new Set([
 
 /** Supervises the etcd process of a node, and restarts it whenever it ends unexpectedly. */
 export class Member {
+  /** Milliseconds that the last process needed to load its data. */
+  startDuration = 0;
   private current: MemberState = { name: 'stopped' };
   private readonly listeners = new Set<(state: MemberState) => void>();
   private readonly timing: MemberTiming;
@@ -224,8 +231,9 @@ export class Member {
         longest: this.timing.longestDelay,
       });
       const reason = this.changing ?? describeExit(exit);
-      this.enter({ name: 'restarting', reason, attempt });
-      if (this.changing === undefined)
+      const isPlanned = this.changing !== undefined;
+      this.enter({ name: 'restarting', reason, attempt, isPlanned });
+      if (!isPlanned)
         this.options.logger.warn({ attempt, delay }, `etcd has ended (${reason}) and will be restarted`);
       this.changing = undefined;
       // The time for checking the files is part of the delay.
@@ -274,8 +282,10 @@ export class Member {
   private async readyOrEnded(process: MemberProcess): Promise<MemberExit | undefined> {
     const { folder, isUp } = this.options;
     const socket = join(folder, socketName);
+    const began = performance.now();
     while (!process.hasEnded()) {
       if ((await exists(socket)) && (await isUp(this.end.signal)) && !process.hasEnded()) {
+        this.startDuration = performance.now() - began;
         if (!this.closing) this.enter({ name: 'running', pid: process.pid ?? 0 });
         return undefined;
       }

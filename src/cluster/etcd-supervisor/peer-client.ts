@@ -184,16 +184,16 @@ export class PeerClient {
     return (await this.send(address, '/version', options))?.body.includes('etcdserver') ?? false;
   }
 
-  /** Whether the port accepts a connection. Unlike a TLS handshake, that also works on a link that loses large packets. */
-  async listens(address: string, deadline: number): Promise<boolean> {
+  /** Opens a connection to the port. Unlike a TLS handshake, that also works on a link that loses large packets. */
+  async knock(address: string, deadline: number): Promise<'accepted' | 'refused' | 'silent'> {
     const target = parseAddress(address);
-    if (!target) return false;
+    if (!target) return 'refused';
     const socket = connect({ ...target, lookup: this.transport.lookup });
     try {
       await once(socket, 'connect', { signal: timeoutSignal(deadline) });
-      return true;
-    } catch {
-      return false;
+      return 'accepted';
+    } catch (error) {
+      return (error as NodeJS.ErrnoException).code === 'ECONNREFUSED' ? 'refused' : 'silent';
     } finally {
       socket.destroy();
     }

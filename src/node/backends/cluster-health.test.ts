@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { silentLogger } from '../../../test/testkit/domain/test-chat.js';
 import { NodeHealth } from '../../api/holdfast/v1/cluster_pb.js';
 import { encodeCondition } from '../conditions/conditions.js';
@@ -29,4 +29,30 @@ it('a status lists the damage of a node that has answered its last probe, but no
     { id: 'c', health: NodeHealth.UNREACHABLE, conditions },
   ]);
   expect(list.map(({ id }) => id)).toEqual(['DISK_FAILING', 'NODE_DAMAGED', 'NO_FAULT_TOLERANCE']);
+});
+
+it.each([
+  ['a crash', false, true],
+  ['a planned restart', true, false],
+])('after %s, judges a member that runs but has no majority', async (_, isPlanned, isDown) => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const engine = {
+    state: { name: 'running' },
+    onState: vi.fn(),
+    knownPeers: {},
+    folder: { record: { peers: {} } },
+  };
+  const health = new ClusterHealth({
+    ...{ nodeId: 'a', engine, logger: silentLogger, member: () => undefined, members: () => [] },
+    ...{ hasDiskFault: () => false, isRaftPortBlocked: () => false, ownStatus: () => ({ id: 'a' }) },
+    peers: { statuses: new Map(), addresses: new Map(), announcedConditions: [], contactWith: () => 'full' },
+    directory: { siteOf: () => '' },
+  } as unknown as ClusterHealthDependencies);
+  health.start();
+  onTestFinished(async () => health.close());
+  for (const state of [{ name: 'restarting', isPlanned }, engine.state])
+    engine.onState.mock.calls[0][0](state);
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(health.conditions.own.some(({ id }) => id === 'NODE_DOWN')).toBe(isDown);
 });

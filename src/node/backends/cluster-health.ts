@@ -61,8 +61,13 @@ export class ClusterHealth {
       ...{ name: 'cluster_health', observer: undefined, interval, rest },
       run: async () => this.check(),
     });
-    engine.onState(({ name }) => {
-      if (name === 'restarting') this.endedAt ??= performance.now();
+    let isPlanned = false;
+    engine.onState((state) => {
+      if (state.name === 'restarting') {
+        this.endedAt ??= performance.now();
+        isPlanned = state.isPlanned;
+        // Without a majority, the new process runs but doesn't respond.
+      } else if (state.name === 'running' && isPlanned) this.endedAt = undefined;
     });
   }
 

@@ -64,7 +64,10 @@ export class FitnessMonitor {
       now,
       logger,
       isListening: async (id) =>
-        engine.peers.listens(otherVoters().find(({ name }) => name === id)?.address ?? '', connectTimeout),
+        (await engine.peers.knock(
+          otherVoters().find(({ name }) => name === id)?.address ?? '',
+          connectTimeout,
+        )) === 'accepted',
       askToCampaign: async (id) => askToCampaign(id, this.checks.member?.memberId ?? ''),
     });
     const takeover = new Takeover({

@@ -16,6 +16,8 @@ import type { Condition } from '../conditions/conditions.js';
 import type { NodeClient } from '../peers/node-client.js';
 import type { PeerMonitor } from '../peers/peer-monitor.js';
 import { version } from '../../process/version.js';
+import { DeadStreams } from './dead-streams.js';
+import type { VoterContact } from './dead-streams.js';
 import { FitnessMonitor } from './fitness-monitor.js';
 import { LeaderPlacement } from './leader-placement.js';
 import type { Candidacy, TransferCounts } from './leader-placement.js';
@@ -25,7 +27,7 @@ import { longestRoundTrip } from './topology.js';
 import type { Topology } from './topology.js';
 
 /** Milliseconds between steps. */
-const intervals = { guard: 400, placement: 1_000 };
+const intervals = { guard: 400, streams: 500, placement: 1_000 };
 /** Milliseconds. `prompt`: for a healthy member. On long links, see `promptTime`. */
 const timeouts = {
   prompt: 400,
@@ -33,6 +35,8 @@ const timeouts = {
   stepDown: 25_000,
   transfer: 2_000,
   diagnosis: 2_000,
+  // The system repeats a lost request for a connection after a second.
+  contact: 1_500,
   longestProbe: 10_000,
 };
 
@@ -57,13 +61,14 @@ export type LeadershipDependencies = {
 /** See `StayAsideResponse` in node.proto. */
 type StepDownResult = { readonly wasLeader: boolean; readonly leaderId: string };
 
-/** Connects `LeaderPlacement`, `FitnessMonitor` and `RaftPortGuard` to the member and to the other nodes. */
+/** Connects `LeaderPlacement`, `FitnessMonitor`, `RaftPortGuard` and `DeadStreams` to the member and to the other nodes. */
 export class Leadership {
   private readonly placement: LeaderPlacement;
   private readonly monitor: FitnessMonitor;
   private readonly guard: RaftPortGuard;
   private readonly placementJob: Job;
   private readonly guardJob: Job;
+  private readonly streamsJob: Job;
   private routineChecks = 0;
 
   constructor(private readonly dependencies: LeadershipDependencies) {
@@ -127,6 +132,21 @@ export class Leadership {
       run: async () =>
         engine.maintenance.defragmenting || this.otherVoters.length === 0 ? 'skipped' : this.guard.step(),
     });
+    const streams = new DeadStreams({
+      ...{ member, now, logger },
+      probeVoters: async () => Promise.all(this.otherVoters.map(async (voter) => this.contactWith(voter))),
+      startDuration: () => (engine.maintenance.defragmenting ? undefined : engine.startDuration),
+      restartMember: () => {
+        if (!this.streamsJob.closed) engine.restartMember('replacing its connections');
+      },
+    });
+    this.streamsJob = new Job({
+      name: 'raft_streams',
+      observer: jobObserver,
+      interval: intervals.streams,
+      rest: jobObserver?.rest,
+      run: async () => (this.hasOtherVoters ? streams.step() : 'skipped'),
+    });
   }
 
   get transfers(): TransferCounts {
@@ -158,6 +178,7 @@ export class Leadership {
     this.monitor.start();
     this.placementJob.start();
     this.guardJob.start();
+    this.streamsJob.start();
   }
 
   /** Call this when the node begins to stop. Idempotent. */
@@ -167,7 +188,8 @@ export class Leadership {
 
   /** Withdraws, and waits for the running steps. Idempotent. */
   async close(): Promise<void> {
-    await Promise.all([this.monitor.close(), this.placementJob.close(), this.guardJob.close()]);
+    const parts = [this.monitor, this.placementJob, this.guardJob, this.streamsJob];
+    await Promise.all(parts.map(async (part) => part.close()));
   }
 
   /** Call this before the member stops. */
@@ -303,6 +325,15 @@ export class Leadership {
   private async respondsLocally(): Promise<boolean> {
     const { peers, listen } = this.dependencies.engine;
     return peers.answers(ownAddress(listen), { deadline: timeouts.prompt, anyHost: true });
+  }
+
+  private async contactWith({ address }: ClusterMember): Promise<VoterContact> {
+    const { peers } = this.dependencies.engine;
+    const port = await peers.knock(address, timeouts.contact);
+    if (port === 'silent') return 'silent';
+    return port === 'accepted' && (await peers.answers(address, { deadline: timeouts.contact }))
+      ? 'answers'
+      : 'down';
   }
 
   private async checkPort(isRoutine: boolean): Promise<PortState> {

@@ -14,7 +14,6 @@ import type { Node } from '../../api/holdfast/v1/cluster_pb.js';
 import { needsDns } from '../../cluster/names/address-book.js';
 import type { AddressBook } from '../../cluster/names/address-book.js';
 import { decodeBinary, encodeBinary } from '../../platform/protobuf/binary.js';
-import { backOffDelay } from '../../platform/retry/back-off.js';
 import { nodeWindow } from '../../rpc/limits/receive-windows.js';
 import type { NodeIdentity } from '../../rpc/node-view.js';
 import { hostOf, isLoopback } from '../../transport/network/bind-address.js';
@@ -30,10 +29,9 @@ const deadline = 1_000;
 const probeDeadline = 2_000;
 /**
  * Milliseconds that a connection may take. grpc-js itself would wait for ever if a network accepts the connection and then
- * loses everything. Each further attempt has twice the time, up to the longest, because a pending look-up of a name cannot be
- * ended.
+ * loses everything. And the system retries ever more rarely, so only a new attempt notices the end of an outage soon.
  */
-const connectTime = { first: 5_000, longest: 60_000 };
+const connectTime = 5_000;
 /** Milliseconds for the response to a ping that waits behind the contents of files. */
 const bulkPingTimeout = 20_000;
 const { commit, getNode } = NodeService.method;
@@ -73,8 +71,6 @@ type Connection = {
   bulk?: Connection;
   /** When it was last seen connected, or was created. */
   lastReady: number;
-  /** Connections in a row before this one that have taken too long. */
-  failures: number;
   /** Set while the connection lasts on which `GetNode` has returned the expected id. `named`: its responses name it. */
   verified?: { readonly named: boolean } | undefined;
 };
@@ -262,8 +258,7 @@ export class NodeClient {
     if (known && !this.hangs(known)) return known;
     known?.client.close();
     known?.bulk?.client.close();
-    const failures = known ? known.failures + 1 : 0;
-    const connection = { client: this.createClient(node), lastReady: this.now(), failures };
+    const connection = { client: this.createClient(node), lastReady: this.now() };
     this.connections.set(key, connection);
     return connection;
   }
@@ -276,11 +271,7 @@ export class NodeClient {
     if (bulk && stateOf(bulk.client) !== connectivityState.TRANSIENT_FAILURE && !this.hangs(bulk))
       return bulk.client;
     bulk?.client.close();
-    connection.bulk = {
-      client: this.createClient(node, bulkPingTimeout),
-      lastReady: this.now(),
-      failures: 0,
-    };
+    connection.bulk = { client: this.createClient(node, bulkPingTimeout), lastReady: this.now() };
     return connection.bulk.client;
   }
 
@@ -307,11 +298,8 @@ export class NodeClient {
 
   /** Whether it has not been connected for so long that a new client is more likely to succeed. */
   private hangs(connection: Connection): boolean {
-    if (stateOf(connection.client) === connectivityState.READY) {
-      connection.lastReady = this.now();
-      connection.failures = 0;
-    }
-    return this.now() - connection.lastReady > backOffDelay(connection.failures, connectTime);
+    if (stateOf(connection.client) === connectivityState.READY) connection.lastReady = this.now();
+    return this.now() - connection.lastReady > connectTime;
   }
 
   private authorityOf({ raftTls }: NodeAddress): Buffer | undefined {

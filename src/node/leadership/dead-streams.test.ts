@@ -1,0 +1,72 @@
+import { expect, it } from 'vitest';
+import { silentLogger } from '../../../test/testkit/domain/test-chat.js';
+import { DeadStreams } from './dead-streams.js';
+import type { VoterContact } from './dead-streams.js';
+
+const all = (contact: VoterContact) => Array<VoterContact>(4).fill(contact);
+
+/** A member of five. Like etcd, it gives no status between a restart and its next leader. */
+function member({ version = '3.5.30', startDuration = 0 } = {}) {
+  const state = { now: 0, hasLeader: true, isFresh: false, voters: all('answers'), probes: 0 };
+  let restarts: number[] = [];
+  const streams = new DeadStreams({
+    member: () => (state.isFresh ? undefined : { hasLeader: state.hasLeader, version }),
+    probeVoters: async () => {
+      state.probes += 1;
+      return state.voters;
+    },
+    startDuration: () => startDuration,
+    restartMember: () => {
+      restarts.push(state.now);
+      state.isFresh = true;
+    },
+    now: () => state.now,
+    logger: silentLogger,
+  });
+  /** Returns the seconds after which the member was restarted. */
+  const pass = async (seconds: number, hasLeader: boolean, voters: VoterContact[]) => {
+    const began = state.now;
+    restarts = [];
+    Object.assign(state, { hasLeader, voters, isFresh: state.isFresh && !hasLeader });
+    for (; state.now < began + seconds * 1_000; state.now += 500) await streams.step();
+    return restarts.map((time) => (time - began) / 1_000);
+  };
+  return { state, pass };
+}
+
+it('restarts once in an outage, and not when the network returns', async () => {
+  const { pass } = member();
+  expect(await pass(300, false, all('silent'))).toEqual([3]);
+  expect(await pass(2, false, all('answers'))).toEqual([]);
+  expect(await pass(60, true, all('answers'))).toEqual([]);
+  expect(await pass(300, false, all('silent'))).toEqual([3]);
+});
+
+it('restarts again, with more patience, if the network fails again before an election', async () => {
+  const { pass } = member();
+  await pass(30, false, all('silent'));
+  await pass(1, false, all('answers'));
+  expect(await pass(30, false, all('silent'))).toEqual([6]);
+});
+
+it.each<[string, VoterContact[], number[]]>([
+  ['only the link to the leader is lost', ['silent', 'answers', 'answers', 'answers'], [3]],
+  ['a firewall has forgotten the streams', all('answers'), [3]],
+  ['most members are stopped', ['down', 'down', 'down', 'answers'], []],
+])('without a leader because %s', async (_, voters, restarts) => {
+  expect(await member().pass(120, false, voters)).toEqual(restarts);
+});
+
+it('neither probes nor restarts while there is a leader', async () => {
+  const { state, pass } = member();
+  expect(await pass(60, true, ['silent', 'silent', 'answers', 'answers'])).toEqual([]);
+  expect(state.probes).toBe(0);
+});
+
+it('waits longer if the member is slow to start', async () => {
+  expect(await member({ startDuration: 20_000 }).pass(60, false, all('silent'))).toEqual([23]);
+});
+
+it.each(['3.4.45', '3.5.37', '3.6.18', '3.7.5'])('leaves etcd %s to its own timeouts', async (version) => {
+  expect(await member({ version }).pass(60, false, all('silent'))).toEqual([]);
+});

@@ -33,7 +33,7 @@ export const usage = `npm run robustness -- [--minutes 2] [--seed N] [--nodes 5]
 
 /** Shorter runs have no time for the long faults. They include one only if `--faults` names it. */
 const minutesForLongFaults = 4;
-const longFaults: readonly FaultKind[] = ['quota', 'clock-leader'];
+const longFaults: readonly FaultKind[] = ['quota', 'clock-leader', 'outage'];
 
 /** Throws an Error that names the wrong option. */
 export function readOptions(args: readonly string[]): Options {
@@ -65,7 +65,7 @@ export function readOptions(args: readonly string[]): Options {
   const isPossible = (kind: FaultKind) =>
     needsRepair(kind)
       ? nodes >= 3
-      : ![...clockKinds, ...partialKinds, 'block-raft'].includes(kind) ||
+      : ![...clockKinds, ...partialKinds, 'block-raft', 'outage'].includes(kind) ||
         (onHosts ? nodes >= 3 : kind === 'clock');
   const hasTime = minutes >= minutesForLongFaults || values.check !== undefined;
   const faults =

@@ -21,6 +21,7 @@ import { checkLastCalls } from './last-calls.js';
 import { checkLists } from './lists.js';
 import { checkMessages } from './messages.js';
 import { checkPages } from './pages.js';
+import { checkOutages } from './outages.js';
 import { checkPartialFailures } from './partial-failures.js';
 import { checkRefusals } from './refusals.js';
 import { checkRepairs } from './repairs.js';
@@ -79,5 +80,6 @@ export function checkPromises(history: History, nodes: number, findings: Finding
   checkEscalations(history, findings);
   checkSilentPages(history, findings);
   checkPartialFailures(history, nodes, findings);
+  checkOutages(history, nodes, findings);
   checkAdministration(history, nodes, findings);
 }

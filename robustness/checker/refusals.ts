@@ -71,7 +71,9 @@ export function checkRefusals(history: History, size: number, findings: Findings
 
 /** Returns the nodes that run without a majority, with the times for which this is certain. */
 function helplessTimes(history: History, size: number): (Span & { readonly node: number })[] {
-  const held = heldFaults(history).filter(({ kind }) => ['kill', 'pause', 'cut'].includes(kind));
+  const held = heldFaults(history)
+    .map((fault) => (fault.kind === 'outage' ? { ...fault, kind: 'cut' } : fault))
+    .filter(({ kind }) => ['kill', 'pause', 'cut'].includes(kind));
   const moments = [...new Set(held.flatMap(({ from, to }) => [from, to]))].sort((a, b) => a - b);
   const times: { node: number; from: number; to: number }[] = [];
   for (const [i, from] of moments.entries()) {

@@ -23,6 +23,7 @@ export const faultKinds = [
   'cut-out',
   'cut-in',
   'block-raft',
+  'outage',
   'hold',
   'slow',
   'handover',
@@ -61,6 +62,8 @@ export interface Fault {
   readonly stops: boolean;
   /** As in `FaultRecord`. */
   readonly recovery?: number;
+  /** Milliseconds for which it stays in force. Default: the schedule chooses up to 12 seconds. */
+  readonly lasts?: number;
   /** Only for faults of disks. */
   readonly repair?: Repair;
   /** Resolves when the fault is in force, with a text that proves it. */

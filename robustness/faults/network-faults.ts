@@ -1,6 +1,8 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { BedNetwork } from '../../harness/bed/bed-network.js';
 import { waysOf } from '../../harness/network.js';
 import type { Network, Way } from '../../harness/network.js';
+import { returnLimit } from '../checker/outages.js';
 import type { Fault, FaultParts } from './fault.js';
 
 /**
@@ -25,6 +27,36 @@ export function cut({ cluster }: FaultParts, number: number, kind: 'cut' | 'cut-
     async heal() {
       const evidence = await met.told();
       await Promise.all(ways.map(async ([from, to]) => network.unblock(from, to)));
+      return evidence;
+    },
+  };
+}
+
+/** Cuts off the leader, the leader and another node, or all nodes, for so long that TCP retries only rarely. */
+export function outage({ cluster, random }: FaultParts, leader: number): Fault {
+  const { network } = cluster;
+  const size = cluster.nodes.length;
+  const others = random.pickSome(cluster.others(leader), random.pick([0, 1, size - 1, size - 1]));
+  const nodes = [leader, ...others.map(({ number }) => number)];
+  const ways = [
+    ...new Map(nodes.flatMap((node) => waysOf(node, size)).map((way) => [way.join(), way])).values(),
+  ];
+  const met = countOn(network, ways);
+  return {
+    kind: 'outage',
+    nodes,
+    stops: true,
+    lasts: random.int(30_000, 75_000),
+    async begin() {
+      await met.begin();
+      await Promise.all(ways.map(async ([from, to]) => network.block(from, to)));
+      return `${ways.length} ways are blocked`;
+    },
+    async heal() {
+      const evidence = await met.told();
+      await Promise.all(ways.map(async ([from, to]) => network.unblock(from, to)));
+      // No other fault may disturb the time that is judged.
+      await sleep(returnLimit + 5_000);
       return evidence;
     },
   };

@@ -5,7 +5,7 @@ import { clockJump, clockLeader, clockStart } from './clock-faults.js';
 import { damage, powerCut, staleMajority } from './disk-faults.js';
 import { clockKinds, damageKinds, diskKinds, isPartial } from './fault.js';
 import type { DiskKind, Fault, FaultKind, FaultParts, PartialKind, PlainKind } from './fault.js';
-import { blockRaft, cut, hold, slow } from './network-faults.js';
+import { blockRaft, cut, hold, outage, slow } from './network-faults.js';
 import { clock, crash, halt, kill, pause, replace, restart, rollingRestart } from './node-faults.js';
 import { partialFault } from './partial-faults.js';
 import { compact, defragment, findLeader, quota } from './store-faults.js';
@@ -29,7 +29,7 @@ const ofOneNode = [
 type OfOneNode = (typeof ofOneNode)[number];
 
 /** Faults that always hit the leader's node, and happen alone. */
-const ofLeader: readonly FaultKind[] = ['crash', 'hold', 'handover', 'block-raft'];
+const ofLeader: readonly FaultKind[] = ['crash', 'hold', 'handover', 'block-raft', 'outage'];
 
 /** Faults that accompany a repair. Those of the network can also hit the damaged node. */
 const ofNetwork: readonly PlainKind[] = ['cut', 'cut-out', 'cut-in', 'slow'];
@@ -221,6 +221,8 @@ export class Schedule {
         return cut(parts, number, kind);
       case 'block-raft':
         return blockRaft(parts, number);
+      case 'outage':
+        return outage(parts, number);
       case 'hold':
         return hold(parts, number);
       case 'handover':
@@ -290,7 +292,7 @@ export class Schedule {
       add('end', `it could not be done: ${String(error)}`);
       return () => Promise.resolve();
     }
-    return async (milliseconds = held) => {
+    return async (milliseconds = fault.lasts ?? held) => {
       await sleep(milliseconds);
       add('heal');
       add('end', await fault.heal());

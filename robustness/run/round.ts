@@ -193,9 +193,10 @@ export class Round {
       enrol('l', 1),
       enrol('b', 1),
     ]);
-    const ringing = hasPartial
-      ? new Ringing(recorder, await enrol('r', ringingPeople), this.pushService.device())
-      : undefined;
+    const ringing =
+      hasPartial || faults.includes('outage')
+        ? new Ringing(recorder, await enrol('r', ringingPeople), this.pushService.device())
+        : undefined;
     if (ringing) this.workloads.push(ringing);
     const [watcher] = logins.values();
     if (!watcher || !planning || !busyOwner) throw new Error('there is nobody');

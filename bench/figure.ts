@@ -8,7 +8,7 @@ export type FigureOptions = {
   readonly messages?: number;
   readonly inFlight?: number;
   readonly minutes?: number;
-  /** For `partial-failures`, `step-downs` and `page-latency`: the cases to run, and a folder for the nodes' logs. */
+  /** For figures that have cases: the ones to run, and a folder for the nodes' logs. */
   readonly cases?: readonly string[];
   readonly logs?: string;
   /** Prints a finished row at once, and keeps it even if the figure fails later. Don't also return it. */

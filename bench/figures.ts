@@ -35,6 +35,7 @@ import { longRun } from './figures/long-run.js';
 import { machineSizes } from './figures/machine-sizes.js';
 import { moveIn } from './figures/move-in.js';
 import { ordinaryDay } from './figures/ordinary-day.js';
+import { outageReturn } from './figures/outage-return.js';
 import { packScale } from './figures/pack-scale.js';
 import { packs } from './figures/packs.js';
 import { page } from './figures/page.js';
@@ -111,6 +112,7 @@ export const figures: readonly Figure[] = [
   backups,
   clusterBackups,
   elections,
+  outageReturn,
   partialFailures,
   stepDowns,
   providerFaults,

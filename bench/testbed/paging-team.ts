@@ -42,8 +42,18 @@ export class PagingTeam {
     this.sessions = via.map(({ address }) => new Http2SessionManager(`http://${address}`));
   }
 
-  /** Returns the owner's phone. */
+  /** Starts the fixed rate. Returns the owner's phone. */
   async start(): Promise<PushDevice> {
+    const { owner, responder } = await this.prepare();
+    this.timers.push(
+      setInterval(() => void this.send(), sendInterval),
+      setInterval(() => void this.page(responder), pageInterval),
+    );
+    return owner;
+  }
+
+  /** Creates the people, and returns their phones. */
+  async prepare(): Promise<Record<'owner' | 'responder', PushDevice>> {
     const { nodes, service } = this;
     await service.open();
     await Promise.all(nodes.map(async ({ host }) => host.reach(service.server)));
@@ -55,11 +65,7 @@ export class PagingTeam {
     const command = ['admin', 'role', 'owner', 'owner', '--config', configPath, '--node-id', id];
     await host.run([process.execPath, measured.program, ...command]);
     const [owner, responder] = await Promise.all([this.addPhone('owner'), this.addPhone('responder')]);
-    this.timers.push(
-      setInterval(() => void this.send(), sendInterval),
-      setInterval(() => void this.page(responder), pageInterval),
-    );
-    return owner;
+    return { owner, responder };
   }
 
   close(): void {
@@ -101,7 +107,8 @@ export class PagingTeam {
     probe.end = performance.now();
   }
 
-  private async page(phone: PushDevice): Promise<void> {
+  /** Resolves once the page has rung and is acknowledged. */
+  async page(phone: PushDevice): Promise<Probe> {
     const probe = { start: performance.now(), end: Infinity };
     const i = this.pages.push(probe);
     const request = {
@@ -113,7 +120,7 @@ export class PagingTeam {
     const response = await this.retry(i, async (transport) =>
       createClient(MessageService, transport).sendMessage(request, this.as(turn(senders, i))),
     );
-    if (!response?.message) return;
+    if (!response?.message) return probe;
     const { conversationId, seq } = response.message;
     await this.service.until(() => phone.rangAt(conversationId, Number(seq)) !== undefined);
     probe.end = performance.now();
@@ -123,6 +130,7 @@ export class PagingTeam {
         this.as('responder'),
       ),
     );
+    return probe;
   }
 
   /** Tries one node after another, as a client does. Undefined after `close`. */

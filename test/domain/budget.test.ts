@@ -63,6 +63,24 @@ it('moves on from a page that waits for over a minute, still sends it, and keeps
   await expect.poll(() => texts().at(2)).toContain('three');
 });
 
+it("doesn't let held pages wait for each other's timeouts while the provider hangs", async () => {
+  const { clock, providers, page } = await world('sms');
+  for (let n = 0; n < 9; n += 1) await page(`@cat fire ${n}`);
+  let release = () => undefined as unknown;
+  const hanging = new Promise<void>((resolve) => (release = resolve));
+  onTestFinished(() => void release());
+  const spend = vi.spyOn(Budget.prototype, 'spend');
+  onTestFinished(() => spend.mockRestore());
+  const timeOut = async () => {
+    if (send.mock.calls.length > 1) await hanging;
+    clock.now += 10_000;
+    return { status: 'temporary', cause: 'timed out' } as const;
+  };
+  const send = vi.spyOn(providers, 'send').mockImplementation(timeOut);
+  clock.now += 30_000;
+  await expect.poll(() => spend.mock.calls.length).toBeGreaterThanOrEqual(4);
+});
+
 it('tells every page of a combined text that it was not delivered', async () => {
   const { clock, providers, page, states } = await world('sms');
   for (let n = 0; n < 7; n += 1) await page(`@cat fire ${n}`);

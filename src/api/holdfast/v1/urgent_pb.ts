@@ -2047,7 +2047,7 @@ export enum DeliveryResult {
   NO_MAIL_SERVER = 8,
 
   /**
-   * The text or call waits for up to a minute, behind another call or to be combined with other pages.
+   * The text or call waits its turn, behind another call or to be combined with other pages.
    *
    * @generated from enum value: DELIVERY_RESULT_QUEUED = 9;
    */

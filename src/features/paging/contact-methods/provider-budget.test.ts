@@ -35,6 +35,15 @@ it("reserves no third of a month's quota", async () => {
   expect(await granted('repeat')).toEqual([67]);
 });
 
+it('keeps the reserve for ten minutes while the quota cannot be read', async () => {
+  const answers: Quota[] = [{ left: 6, most: 250 }];
+  const { clock, granted } = start(undefined, () => Promise.resolve(answers.pop()));
+  for (const count of [0, 0, 100]) {
+    expect(await granted('repeat')).toEqual([count]);
+    clock.now += 360_000;
+  }
+});
+
 it("doesn't let a first notification wait for the quota", async () => {
   const { budget } = start(undefined, () => new Promise(() => undefined));
   budget.refresh(0);

@@ -8,7 +8,9 @@ import type { Quota } from './paging-providers.js';
 
 /** Milliseconds after which a send reads the quota again, because other nodes and programs use it too. */
 const quotaLifetime = 15_000;
-/** Milliseconds that a send waits for that. */
+/** Milliseconds for which a known quota outlasts reads that fail, so that one error doesn't release the reserve. */
+const quotaMemory = 10 * minute;
+/** Milliseconds that a send waits for a read. */
 const maxReadWait = 2_000;
 /** Milliseconds for which a refusal stops the lower classes, if the provider names no time, and at most. */
 const pauses = { usual: 5_000, longest: 5 * minute };
@@ -26,6 +28,7 @@ type Dependencies = {
 export class ProviderBudget {
   private quota: Quota | undefined;
   private readTime = -Infinity;
+  private knownTime = -Infinity;
   private reading: Promise<void> | undefined;
   /** When the rate's full burst is available again. */
   private due = -Infinity;
@@ -56,7 +59,8 @@ export class ProviderBudget {
     if (this.reading || this.now() - this.readTime < maxAge) return;
     this.readTime = this.now();
     this.reading = this.dependencies.readQuota().then((quota) => {
-      this.quota = quota;
+      if (quota) this.knownTime = this.now();
+      if (quota || this.now() - this.knownTime > quotaMemory) this.quota = quota;
       this.reading = undefined;
     });
   }

@@ -29,6 +29,8 @@ import type { LadderRecord, Rung } from './tables.js';
 
 /** Milliseconds that a held alert waits longer, so that a combined notification quotes a person's message if it has one. */
 const alertLag = 1_000;
+/** Milliseconds after which held pages stop taking turns, or each would wait out the timeout of a provider that hangs. */
+const maxTurnWait = 5_000;
 
 export type RungSenderDependencies = {
   readonly context: ChatContext;
@@ -67,7 +69,11 @@ export class RungSender {
   /** `seen`: the rung for which the method was found due. Returns whether the provider has accepted the page. */
   async send(name: LadderName, page: OpenPage, to: Recipient, seen: Rung | undefined): Promise<boolean> {
     const send = async (): Promise<boolean> => this.claimAndSend(name, page, to, seen);
-    return isHeld(seen) ? this.heldTurns.run(`${to.accountId} ${to.method.id}`, send) : send();
+    if (!isHeld(seen)) return send();
+    const { context } = this.dependencies;
+    const end = context.elapsed() + maxTurnWait;
+    const inTurn = async (): Promise<boolean | undefined> => (context.elapsed() < end ? send() : undefined);
+    return (await this.heldTurns.run(`${to.accountId} ${to.method.id}`, inTurn)) ?? send();
   }
 
   private async claimAndSend(

@@ -111,6 +111,17 @@ it('ends pages and waits without room for the text of a recovery, and pages for 
   expect(await states()).toEqual(['resolved', 'open']);
 });
 
+it('pages again for the same text under a key, after a recovery that had no room', async () => {
+  const { chat, caller, states, fill } = await startAlerts();
+  const post = async (title: string) => chat.webhooks.post(caller, { payload: titled(title), key: 'db' });
+  await post('[FIRING:1] db');
+  fill(exhausted);
+  await post('[RESOLVED] db');
+  fill();
+  await post('[FIRING:1] db');
+  expect(await states()).toEqual(['resolved', 'open']);
+});
+
 it('keeps a healthy monitor up, and pages for a silent one as soon as there is room for a page', async () => {
   const { store, addMonitor, after } = await startMonitorWorld();
   const [healthy, silent] = [await addMonitor('healthy'), await addMonitor('silent')];

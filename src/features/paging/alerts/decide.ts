@@ -76,7 +76,8 @@ export function afterDoubtfulRecovery(before: AlertRecord | undefined): AlertRec
 export function recoveryWithoutText(before: AlertRecord, after: AlertRecord): AlertRecord | undefined {
   const recovers =
     (after.resolved && !before.resolved) || (after.urgentAction === 'resolve' && before.urgentCount > 0);
-  return recovers ? { ...after, seq: before.seq, hash: before.hash, text: '', reply: '' } : undefined;
+  // With the hash of the text that is still shown, the same trigger would be no news.
+  return recovers ? { ...after, seq: before.seq, hash: '', text: '', reply: '' } : undefined;
 }
 
 /** Pages for an alert that a maintenance window or a rule has held back. */

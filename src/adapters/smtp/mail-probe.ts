@@ -1,8 +1,8 @@
 import type { Destination } from '../outbound-http/dial.js';
 import type { Probe } from '../outbound-http/probes.js';
 
-/** SMTP's counterparts of status 429: a delay by policy (RFC 3463), and Exchange Online's limit on connections. */
-export const rateLimited = /^(4\d\d[ -]4\.7\.|432[ -]4\.3\.2\b)/;
+/** SMTP's counterparts of status 429: a delay by policy (RFC 3463), and the limits on connections of Exchange Online and Exim. */
+export const rateLimited = /^(4\d\d[ -]4\.7\.|432[ -]4\.3\.2\b|421[ -]Too many\b)/;
 
 /** Gets as far as the greetings and TLS. It doesn't sign in. */
 export function mailProbe({ host, port }: Destination, mail: NonNullable<Destination['mail']>): Probe {

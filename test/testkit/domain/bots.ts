@@ -64,6 +64,8 @@ export class Receiver {
     const receiver = new Receiver();
     const { server } = receiver;
     server.on('request', (request, response) => {
+      // A node's probe of its connection.
+      if (request.method === 'HEAD') return void response.writeHead(404).end();
       const answer = (raw: string) => {
         const one = { headers: request.headers, raw, body: JSON.parse(raw) as HookBody };
         receiver.received.push(one);

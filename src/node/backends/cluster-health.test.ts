@@ -39,7 +39,7 @@ it.each([
   onTestFinished(() => void vi.useRealTimers());
   const engine = {
     state: { name: 'running' },
-    onState: vi.fn(),
+    onState: vi.fn<(listener: (state: object) => void) => void>(),
     knownPeers: {},
     folder: { record: { peers: {} } },
   };
@@ -52,7 +52,7 @@ it.each([
   health.start();
   onTestFinished(async () => health.close());
   for (const state of [{ name: 'restarting', isPlanned }, engine.state])
-    engine.onState.mock.calls[0][0](state);
+    engine.onState.mock.calls[0]?.[0](state);
   await vi.advanceTimersByTimeAsync(10_000);
   expect(health.conditions.own.some(({ id }) => id === 'NODE_DOWN')).toBe(isDown);
 });

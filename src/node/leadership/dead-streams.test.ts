@@ -11,9 +11,9 @@ function member({ version = '3.5.30', startDuration = 0 } = {}) {
   let restarts: number[] = [];
   const streams = new DeadStreams({
     member: () => (state.isFresh ? undefined : { hasLeader: state.hasLeader, version }),
-    probeVoters: async () => {
+    probeVoters: () => {
       state.probes += 1;
-      return state.voters;
+      return Promise.resolve(state.voters);
     },
     startDuration: () => startDuration,
     restartMember: () => {

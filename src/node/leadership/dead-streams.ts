@@ -6,7 +6,7 @@ import type { MemberStatus } from '../../cluster/etcd-supervisor/member-status.j
 import { backOffDelay } from '../../platform/retry/back-off.js';
 
 /** Milliseconds that the same picture must last. Each restart doubles them, so that a slow link has time to catch up. */
-const patience = { first: 3_000, longest: 48_000 };
+const patience = { first: 3_000, longest: 12_000 };
 /** Milliseconds with a leader after which the patience starts over. */
 const steadyTime = 10_000;
 

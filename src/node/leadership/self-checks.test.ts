@@ -71,7 +71,7 @@ async function leader() {
     return checks.window.lasting(world.leaderId === 'self', world.leaderId);
   };
   await run(3);
-  return { run, txn, range, checks };
+  return { run, txn, range, checks, engine };
 }
 
 it('writes nothing while nothing happens', async () => {
@@ -87,6 +87,16 @@ it("reads only while the store's own reads don't show that all is well (G19)", a
   expect(range).not.toHaveBeenCalled();
   await run(2, { prompt: false });
   expect((await run(3, { prompt: true })).read).toBeGreaterThanOrEqual(900);
+});
+
+it.each([
+  ['blames a member that stops responding', false, true],
+  ["doesn't blame a restarted member that waits for a majority", true, false],
+])('%s', async (_, isRestarted, isBlamed) => {
+  const { run, engine } = await leader();
+  if (isRestarted) engine.state = { name: 'running' };
+  engine.sharedStatus.read = () => Promise.reject(new Error('timed out'));
+  expect(((await run(12)).member ?? 0) > 0).toBe(isBlamed);
 });
 
 it.each([{ waiting: true }, { healthy: 2 }, { syncs: 3 }])(

@@ -51,6 +51,7 @@ export class SelfChecks {
   private readonly work: Record<'files' | 'member' | 'read' | 'commit' | 'totals', TimedWork>;
   /** The last known leader when the last round began. */
   private leaderId = '';
+  private engineState: Engine['state'];
   private totals: SyncTotals = { count: 0, milliseconds: 0 };
   /** Milliseconds: the mean of the most recent syncs. */
   private syncTime = 0;
@@ -61,7 +62,8 @@ export class SelfChecks {
   private last = { ...usageNow(), applied: 0 };
 
   constructor(private readonly dependencies: SelfChecksDependencies) {
-    const { client, folder } = dependencies.engine;
+    const { client, folder, state } = dependencies.engine;
+    this.engineState = state;
     const timed = (work: () => Promise<unknown>): TimedWork => new TimedWork(work, () => performance.now());
     this.work = {
       // Files and sockets share one limit, so this also shows whether the node can accept a connection.
@@ -109,7 +111,9 @@ export class SelfChecks {
     this.rounds += 1;
     files.begin();
     const isRunning = engine.state.name === 'running' && !engine.maintenance.defragmenting;
-    if (!isRunning) this.member = undefined;
+    // A restart can fit between two rounds, and the new process doesn't respond until it has reached a majority.
+    if (!isRunning || engine.state !== this.engineState) this.member = undefined;
+    this.engineState = engine.state;
     const isVoting =
       this.member?.hasLeader === true && !this.member.learner && this.member.alarms.length === 0;
     if (!isVoting) this.syncTime = 0;

@@ -227,6 +227,22 @@ export class PeerClient {
     return (await this.send(address, '/raft', options, content)) !== undefined;
   }
 
+  /**
+   * Makes a member close its streams to another one, by opening new ones in that one's name until the deadline. The other member
+   * reopens them as soon as it can.
+   */
+  async closeStreams(
+    address: string,
+    member: MemberStatus,
+    peerId: string,
+    options: PeerRequestOptions,
+  ): Promise<void> {
+    const { memberId, clusterId, version } = member;
+    const headers = { 'x-etcd-cluster-id': clusterId, 'x-server-version': version, 'x-raft-to': memberId };
+    const paths = ['message', 'msgapp'].map((type) => `/raft/stream/${type}/${peerId}`);
+    await Promise.all(paths.map(async (path) => this.send(address, path, options, { headers })));
+  }
+
   async forming(address: string, options: PeerRequestOptions): Promise<FormingNode | undefined> {
     const answer = await this.send(address, formingPath, options);
     return answer && parse(formingSchema, answer.body);

@@ -16,6 +16,7 @@ import type { Condition } from '../conditions/conditions.js';
 import type { NodeClient } from '../peers/node-client.js';
 import type { PeerMonitor } from '../peers/peer-monitor.js';
 import { version } from '../../process/version.js';
+import { BlockedStreams } from './blocked-streams.js';
 import { DeadStreams } from './dead-streams.js';
 import type { VoterContact } from './dead-streams.js';
 import { FitnessMonitor } from './fitness-monitor.js';
@@ -61,7 +62,7 @@ export type LeadershipDependencies = {
 /** See `StayAsideResponse` in node.proto. */
 type StepDownResult = { readonly wasLeader: boolean; readonly leaderId: string };
 
-/** Connects `LeaderPlacement`, `FitnessMonitor`, `RaftPortGuard` and `DeadStreams` to the member and to the other nodes. */
+/** Connects `LeaderPlacement`, `FitnessMonitor` and the guards of Raft's connections to the member and to the other nodes. */
 export class Leadership {
   private readonly placement: LeaderPlacement;
   private readonly monitor: FitnessMonitor;
@@ -140,12 +141,26 @@ export class Leadership {
         if (!this.streamsJob.closed) engine.restartMember('replacing its connections');
       },
     });
+    const blocked = new BlockedStreams<ClusterMember>({
+      missing: () => {
+        if (!member()?.leads) return [];
+        const { statuses } = dependencies.peers;
+        return this.otherVoters.filter(({ name }) => !statuses.has(name));
+      },
+      isSilent: async ({ address }) => (await engine.peers.knock(address, timeouts.contact)) === 'silent',
+      closeStreams: async ({ id }) => {
+        const [own, options] = [member(), { deadline: timeouts.prompt, anyHost: true }];
+        if (own) await engine.peers.closeStreams(ownAddress(engine.listen), own, id, options);
+      },
+    });
     this.streamsJob = new Job({
       name: 'raft_streams',
       observer: jobObserver,
       interval: intervals.streams,
       rest: jobObserver?.rest,
-      run: async () => (this.hasOtherVoters ? streams.step() : 'skipped'),
+      run: async () => {
+        await Promise.all([blocked.step(), this.hasOtherVoters && streams.step()]);
+      },
     });
   }
 

@@ -1,10 +1,9 @@
 import type { Core } from '../../../chat/chat-host.js';
+import { lastOwnerCheck } from '../../../chat/service/last-owner.js';
 import type { ServiceTransaction } from '../../../chat/service/service-transaction.js';
-import { readStaff } from '../../../chat/service/staff.js';
 import type { AccountRecord } from '../../../chat/tables/account-tables.js';
 import type { AccountDecisions } from '../../workspace/admin/account-decisions.js';
 import { orderFor } from '../../workspace/admin/account-orders.js';
-import { readAccount } from '../../workspace/admin/managed-accounts.js';
 import { breakGlassTables } from '../single-sign-on/break-glass/break-glass-tables.js';
 import { ScimError } from './scim-error.js';
 import { scimSource, scimTables } from './tables.js';
@@ -18,18 +17,15 @@ export class AccountActivation {
 
   /** When this returns, the account's sessions have ended. Throws ScimError for a protected account. */
   async deactivate({ id, username }: Account): Promise<void> {
-    const withPassword = await this.ownersWithPassword();
+    const lastOf = await lastOwnerCheck(this.parts.context.store);
     const reads = [breakGlassTables.grant.at(id)] as const;
     const refusal = { text: '' };
     await this.parts.decisions.place(username, { reads }, (tx, account, [grant]) => {
       refusal.text = '';
       if (account?.id !== id || account.state !== 'active') return undefined;
-      const owners = tx.staff.activeOwners;
-      const isLastOf = (ids: readonly string[]) => ids.length === 1 && ids[0] === id;
+      const last = lastOf(tx.staff, id);
       if (grant?.record.withdrawn === false) refusal.text = 'has emergency access';
-      if (isLastOf(owners.filter((one) => withPassword.has(one))))
-        refusal.text = 'is the last owner with a password';
-      if (isLastOf(owners)) refusal.text = 'is the last owner';
+      if (last) refusal.text = `is the last ${last}`;
       tx.put((refusal.text === '' ? scimTables.disabled : scimTables.spared).at(id), { time: tx.now });
       if (refusal.text !== '') return undefined;
       log(tx, 'account.disable', account, tx.staff.roleIn(account), 'disabled');
@@ -52,15 +48,6 @@ export class AccountActivation {
       log(tx, 'account.enable', account, 'disabled', 'active');
       return orderFor(account, { state: 'active' });
     });
-  }
-
-  private async ownersWithPassword(): Promise<ReadonlySet<string>> {
-    const { store } = this.parts.context;
-    const staff = await readStaff(store);
-    const ids = new Set<string>();
-    for (const id of staff.activeOwners)
-      if ((await readAccount(store, staff.nameOf(id)))?.passwordHash) ids.add(id);
-    return ids;
   }
 }
 

@@ -6,6 +6,7 @@ import { findAccount, findProfile } from '../../../../chat/people/account-lookup
 import { foldUsername } from '../../../../chat/people/username.js';
 import { tables } from '../../../../chat/tables/tables.js';
 import { noteVerdict } from '../break-glass/break-glass-grants.js';
+import { lastOwnerCheck } from '../../../../chat/service/last-owner.js';
 import { readStaff } from '../../../../chat/service/staff.js';
 import { forgetSuspension, isSuspended, readSuspensions } from '../../../../chat/service/suspension.js';
 import { readRow, readRows } from '../../../../chat/store-access/read-rows.js';
@@ -44,14 +45,12 @@ export class ProviderLeavers {
       return;
     }
     const place = tables.suspension.at(accountId);
-    const withPassword = await this.ownersWithPassword();
+    const lastOf = await lastOwnerCheck(store);
     const isExempt = await service.change({
       reads: [place],
       apply: (tx, [suspension]) => {
         if (suspension) return false;
-        const owners = tx.staff.activeOwners;
-        const isLastOf = (ids: readonly string[]): boolean => ids.length === 1 && ids[0] === accountId;
-        if (isLastOf(owners) || isLastOf(owners.filter((id) => withPassword.has(id)))) return true;
+        if (lastOf(tx.staff, accountId)) return true;
         tx.put(place, { provider: provider.id, cause, createTime: tx.now });
         tx.log(undefined, {
           action: 'account.suspend',
@@ -167,14 +166,6 @@ export class ProviderLeavers {
     const factors = await readRow(context.store, tables.factors.at(accountId));
     const hasPasskey = factors !== undefined && factors.record.passkeys.length > 0;
     return (hasPasskey || (await this.hasPassword(username))) && passwordRule.permits(accountId);
-  }
-
-  private async ownersWithPassword(): Promise<ReadonlySet<string>> {
-    const staff = await readStaff(this.parts.context.store);
-    const ids = new Set<string>();
-    for (const id of staff.record.accountIds)
-      if (staff.roleOf(id) === 'owner' && (await this.hasPassword(staff.nameOf(id)))) ids.add(id);
-    return ids;
   }
 
   private async hasPassword(username: string): Promise<boolean> {

@@ -49,6 +49,7 @@ export async function requestUrl(url: string, request: UrlRequest): Promise<UrlR
     signal: request.signal,
     send: async (turn, signal) => requestOnce(url, { ...request, signal }, turn),
     hasFailed: ({ status }) => isWayFailure(status),
+    isLimited: ({ status }) => status === 429,
   });
 }
 

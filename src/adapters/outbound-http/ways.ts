@@ -14,6 +14,8 @@ import type { Probe } from './probes.js';
 const memory = 5 * minute;
 /** Milliseconds between two comparisons for one service. */
 const comparisonInterval = 15 * second;
+/** Milliseconds after a rate limit in which only silence changes the way, because another node's address has its own quota. */
+const limitMemory = minute;
 /** Even ways are this node's own, and odd ones lead through each other node in turn. Enough for six other nodes. */
 const wayCount = 24;
 
@@ -29,12 +31,14 @@ export type Delivery<Result> = {
   readonly send: (turn: number | undefined, signal: AbortSignal) => Promise<Result>;
   /** Whether another node might have done better. Never true for a rate limit. */
   readonly hasFailed: (result: Result) => boolean;
+  readonly isLimited: (result: Result) => boolean;
 };
 
 type Timed = { readonly way: number; readonly time: number };
 
 /** By service. */
 const ways = lruCache<string, Timed>(1_000);
+const limitTimes = lruCache<string, number>(1_000);
 const comparisons = lruCache<string, Timed & { readonly better: Promise<number | undefined> }>(1_000);
 
 export function serviceOf(url: string): Destination {
@@ -45,8 +49,15 @@ export function serviceOf(url: string): Destination {
 
 /** Sends a request, and once more if its way turns out to be broken while another one works. */
 export async function sendByBestWay<Result>(delivery: Delivery<Result>): Promise<Result> {
-  const { destination, detour, signal, send, hasFailed } = delivery;
+  const { destination, detour, signal, isLimited } = delivery;
   const name = `${destination.host} ${destination.port}`;
+  const send: Delivery<Result>['send'] = async (turn, ending) => {
+    const result = await delivery.send(turn, ending);
+    if (isLimited(result)) limitTimes.set(name, performance.now());
+    return result;
+  };
+  const wasLimited = (): boolean => performance.now() - (limitTimes.get(name) ?? -Infinity) < limitMemory;
+  const hasFailed = (result: Result): boolean => delivery.hasFailed(result) && !wasLimited();
   let ending = new AbortController();
   // `AbortSignal.any` would leave a reference in the caller's long-lived signal for each request.
   const end = (): void => ending.abort();

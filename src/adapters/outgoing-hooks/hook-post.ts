@@ -59,6 +59,7 @@ export class HookPost implements HookClient {
         }
       },
       hasFailed: ({ status }) => !isForbidden && isWayFailure(status),
+      isLimited: ({ status }) => status === 429,
     });
   }
 

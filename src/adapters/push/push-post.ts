@@ -106,6 +106,7 @@ export class PushPost implements PushPoster {
       send: async (turn, signal) =>
         this.request(to, message, keys, { agent: this.agentFor(protocol, turn), signal }).catch(failure),
       hasFailed: ({ status, forbidden }) => forbidden === undefined && isWayFailure(status),
+      isLimited: ({ status }) => status === 429,
     });
   }
 

@@ -104,6 +104,7 @@ export class SmtpMail implements MailService {
         signal: this.stopping.signal,
         send: async (turn, signal) => this.submit(letter, onFirstReady, { ...destination, turn }, signal),
         hasFailed,
+        isLimited: ({ result, answer }) => result === 'down' && rateLimited.test(answer),
       });
     const wait = { most: queueTimeout, error: new Error('all connections to the mail server are in use') };
     try {

@@ -238,6 +238,24 @@ it('never routes around a rate limit', async () => {
   expect([await page(), await page(), counts(), forOthers.probes]).toEqual([429, 429, [2, 0], 0]);
 });
 
+it("doesn't get another node's quota through an error just after a rate limit", async () => {
+  const { forThisNode, page, counts } = await twoViews();
+  forThisNode.response = { status: 429 };
+  await page();
+  forThisNode.response = { status: 403 };
+  expect([await page(), await page(), counts()]).toEqual([403, 403, [3, 0]]);
+});
+
+it('reports a fault that its first test has missed, although nothing more is sent', async () => {
+  const { forOthers, forThisNode, page, messages } = await twoViews();
+  forOthers.response = forThisNode.response = { status: 503 };
+  // The second request takes the next way.
+  expect([await page(), await page()]).toEqual([503, 503]);
+  await expect.poll(() => [forThisNode.probes, forOthers.probes]).toEqual([2, 4]);
+  forOthers.response = { status: 200 };
+  await expect.poll(messages, { timeout: 25_000 }).toEqual([expect.stringContaining('gets errors')]);
+}, 40_000);
+
 it('sends nothing twice, and probes once, if the service is slow for everyone', async () => {
   const { forOthers, forThisNode, page, counts } = await twoViews();
   forOthers.response = { status: 200, delay: 1_200 };
@@ -280,6 +298,7 @@ it.each([
   [{ closes: true }, 1],
   [{ closes: false }, 1],
   [{ answer: '421 4.7.0 Too many connections' }, 0],
+  [{ answer: '421 Too many concurrent SMTP connections; please try again later.' }, 0],
 ])('sends an email through another node, unless the greeting is a rate limit: %j', async (trouble, count) => {
   const [forOthers, forThisNode] = [await MailServer.start(), await MailServer.start()];
   const { detour, configure } = await blockedNode(forOthers.port);

@@ -27,6 +27,8 @@ const maxTunnels = 512;
 const maxWatched = 20;
 const probeTimeout = 8 * second;
 const probeInterval = 30 * second;
+/** While no fault is known. One test can miss it: the other nodes may be slow just then, or the fault may begin a moment later. */
+const doubt = { interval: 10 * second, afterUse: 30 * second };
 
 const guardedNames = { push: 'a push service', bots: "an outgoing webhook's receiver" };
 const faultWords = { connection: "can't connect to", response: 'gets errors or no response from' };
@@ -137,24 +139,28 @@ export class Detours {
     const one: Watched = { name: this.nameOf(destination), useTime: performance.now(), fault: undefined };
     const { signal } = this.closing;
     this.watched.set(key, one);
-    let testTime = -Infinity;
-    while (!signal.aborted && one.useTime > (one.fault ? performance.now() - hour : testTime)) {
-      testTime = performance.now();
-      one.fault = await this.faultOf(destination, detour);
-      await sleep(probeInterval, undefined, { signal, ref: false }).catch(() => undefined);
+    while (!signal.aborted && performance.now() - one.useTime < (one.fault ? hour : doubt.afterUse)) {
+      one.fault = await this.faultOf(destination, detour, one.fault);
+      const interval = one.fault ? probeInterval : doubt.interval;
+      await sleep(interval, undefined, { signal, ref: false }).catch(() => undefined);
     }
     this.watched.delete(key);
   }
 
-  /** Undefined also if the service fails for the other nodes too. */
-  private async faultOf(destination: Destination, detour: Detour): Promise<Fault | undefined> {
+  /** If the service fails for the other nodes too, that neither begins a fault nor ends the `known` one. */
+  private async faultOf(
+    destination: Destination,
+    detour: Detour,
+    known: Fault | undefined,
+  ): Promise<Fault | undefined> {
     const socket = await this.relay.connect(destination, timeoutSignal(probeTimeout)).catch(() => undefined);
     if (!socket) return 'connection';
     const probe = destination.mail ? mailProbe(destination, destination.mail) : httpProbe(destination);
     const through = (turn: number) => async (signal: AbortSignal) =>
       probe(await dialDetour({ ...destination, turn, isProbe: true }, detour, signal), signal);
-    const better = await findBetter(async (signal) => probe(socket, signal), [through(0), through(1)]);
-    return better === undefined ? undefined : 'response';
+    const own = probe(socket, timeoutSignal(probeTimeout)).catch(() => 'failed' as const);
+    if ((await findBetter(async () => own, [through(0), through(1)])) !== undefined) return 'response';
+    return known === 'response' && (await own) === 'failed' ? known : undefined;
   }
 
   /** The URLs of the heartbeat and the webhook are secrets. */

@@ -147,10 +147,9 @@ export class ClusterView implements Cluster {
   }
 
   get webPorts(): readonly WebPort[] {
-    // The operator has chosen the routes, and another one may be less private.
-    if (this.parts.context.config.webAddresses.length > 0) return [];
     const others = this.state.members.filter(({ name }) => name !== this.nodeId);
     return webPortsOf(
+      this.parts.context.config,
       others.map(({ name, address }) => ({ address, web: this.parts.directory.get(name)?.web ?? '' })),
     );
   }

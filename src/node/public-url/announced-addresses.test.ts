@@ -45,5 +45,6 @@ it("pairs a node's web address with its Raft host, unless that port is closed or
     web,
     address: '[fd00::2]:9888',
   }));
-  expect(webPortsOf(nodes)).toEqual([{ url: 'http://vm:8080', host: 'fd00::2' }]);
+  expect(webPortsOf(settings, nodes)).toEqual([{ url: 'http://vm:8080', host: 'fd00::2' }]);
+  expect(webPortsOf({ ...settings, webAddresses: ['http://vpn:8080'] }, nodes)).toEqual([]);
 });

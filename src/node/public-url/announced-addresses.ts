@@ -30,7 +30,12 @@ export function announcedAddresses(
 }
 
 /** `address`: of a node's Raft port. A web port on a loopback address is left out, because it isn't open at that host. */
-export function webPortsOf(nodes: readonly { readonly address: string; readonly web: string }[]): WebPort[] {
+export function webPortsOf(
+  { webAddresses }: Settings,
+  nodes: readonly { readonly address: string; readonly web: string }[],
+): WebPort[] {
+  // The operator has chosen the routes, and another one may be less private.
+  if (webAddresses.length > 0) return [];
   return nodes
     .filter(({ web }) => URL.canParse(web) && !isLocal(new URL(web)))
     .map(({ address, web }) => ({ url: web, host: hostOf(address) }));

@@ -225,7 +225,7 @@ export class Member {
         this.enter({ name: 'stopped', failure });
         return;
       }
-      if (performance.now() - began > this.timing.steady) attempt = 1;
+      if (this.changing !== undefined || performance.now() - began > this.timing.steady) attempt = 1;
       const delay = backOffDelay(attempt - 1, {
         first: this.timing.firstDelay,
         longest: this.timing.longestDelay,

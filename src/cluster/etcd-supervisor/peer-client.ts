@@ -8,6 +8,7 @@ import type { LookupFunction } from 'node:net';
 import { createSecureContext } from 'node:tls';
 import { BinaryWriter, WireType } from '@bufbuild/protobuf/wire';
 import { z } from 'zod';
+import { isOutOfDescriptors } from '../../platform/file-descriptors.js';
 import { timeoutSignal } from '../../platform/jobs/timeout-signal.js';
 import { damageSchema } from '../repair/repair-record.js';
 import type { MemberStatus } from './member-status.js';
@@ -193,7 +194,9 @@ export class PeerClient {
       await once(socket, 'connect', { signal: timeoutSignal(deadline) });
       return 'accepted';
     } catch (error) {
-      return (error as NodeJS.ErrnoException).code === 'ECONNREFUSED' ? 'refused' : 'silent';
+      // Without a free descriptor, it's this machine that refuses.
+      const isRefused = (error as NodeJS.ErrnoException).code === 'ECONNREFUSED' || isOutOfDescriptors();
+      return isRefused ? 'refused' : 'silent';
     } finally {
       socket.destroy();
     }

@@ -12,3 +12,15 @@ it('closes the streams to a silent member once in each outage, and leaves those 
   for (missing of [['a', 'busy'], ['a', 'b'], ['a', 'b'], ['b'], ['a', 'b']]) await streams.step();
   expect(closed).toEqual(['a', 'b', 'a']);
 });
+
+it('closes them if a stopped member falls silent later', async () => {
+  const closed: boolean[] = [];
+  let isSilent = false;
+  const streams = new BlockedStreams({
+    missing: () => [{ id: 'a' }],
+    isSilent: () => Promise.resolve(isSilent),
+    closeStreams: () => Promise.resolve(void closed.push(isSilent)),
+  });
+  for (isSilent of [false, true, true]) await streams.step();
+  expect(closed).toEqual([true]);
+});

@@ -2,7 +2,7 @@
 // take that member's new stream (docs/development/design/cluster.md#the-end-of-an-outage).
 
 export type BlockedStreamsDependencies<Voter> = {
-  /** The other voters that have missed their last probe. Empty unless this node leads. */
+  /** The other voters that have missed their last probe on all ports. Empty unless this node leads. */
   readonly missing: () => readonly Voter[];
   readonly isSilent: (voter: Voter) => Promise<boolean>;
   readonly closeStreams: (voter: Voter) => Promise<void>;
@@ -10,18 +10,20 @@ export type BlockedStreamsDependencies<Voter> = {
 
 /** Closes a leader's streams to each member that falls silent, before they block. */
 export class BlockedStreams<Voter extends { readonly id: string }> {
-  private handled: ReadonlySet<string> = new Set();
+  /** By ID: the missing voters whose streams are closed. */
+  private readonly closed = new Set<string>();
 
   constructor(private readonly dependencies: BlockedStreamsDependencies<Voter>) {}
 
   async step(): Promise<void> {
     const { missing, isSilent, closeStreams } = this.dependencies;
     const voters = missing();
-    const fresh = voters.filter(({ id }) => !this.handled.has(id));
-    this.handled = new Set(voters.map(({ id }) => id));
+    for (const id of this.closed) if (!voters.some((voter) => voter.id === id)) this.closed.delete(id);
     await Promise.all(
-      fresh.map(async (voter) => {
-        if (await isSilent(voter)) await closeStreams(voter);
+      voters.map(async (voter) => {
+        if (this.closed.has(voter.id) || !(await isSilent(voter))) return;
+        await closeStreams(voter);
+        this.closed.add(voter.id);
       }),
     );
   }

@@ -7,7 +7,7 @@ const all = (contact: VoterContact) => Array<VoterContact>(4).fill(contact);
 
 /** A member of five. Like etcd, it gives no status between a restart and its next leader. */
 function member({ version = '3.5.30', startDuration = 0 } = {}) {
-  const state = { now: 0, hasLeader: true, isFresh: false, voters: all('answers'), probes: 0 };
+  const state = { now: 0, hasLeader: true, isFresh: false, voters: all('responds'), probes: 0 };
   let restarts: number[] = [];
   const streams = new DeadStreams({
     member: () => (state.isFresh ? undefined : { hasLeader: state.hasLeader, version }),
@@ -34,32 +34,32 @@ function member({ version = '3.5.30', startDuration = 0 } = {}) {
   return { state, pass };
 }
 
-it('restarts once in an outage, and not when the network returns', async () => {
+it('restarts once in an outage, and not while it catches up afterward', async () => {
   const { pass } = member();
   expect(await pass(300, false, all('silent'))).toEqual([3]);
-  expect(await pass(2, false, all('answers'))).toEqual([]);
-  expect(await pass(60, true, all('answers'))).toEqual([]);
+  expect(await pass(120, false, all('responds'))).toEqual([]);
+  expect(await pass(60, true, all('responds'))).toEqual([]);
   expect(await pass(300, false, all('silent'))).toEqual([3]);
 });
 
 it('restarts again, with more patience, if the network fails again before an election', async () => {
   const { pass } = member();
   await pass(30, false, all('silent'));
-  await pass(1, false, all('answers'));
+  await pass(1, false, all('responds'));
   expect(await pass(30, false, all('silent'))).toEqual([6]);
 });
 
 it.each<[string, VoterContact[], number[]]>([
-  ['only the link to the leader is lost', ['silent', 'answers', 'answers', 'answers'], [3]],
-  ['a firewall has forgotten the streams', all('answers'), [3]],
-  ['most members are stopped', ['down', 'down', 'down', 'answers'], []],
+  ['only the link to the leader is lost', ['silent', 'responds', 'responds', 'responds'], [3]],
+  ['a firewall has forgotten the streams', all('responds'), [3]],
+  ['most members are stopped', ['down', 'down', 'down', 'responds'], []],
 ])('without a leader because %s', async (_, voters, restarts) => {
   expect(await member().pass(120, false, voters)).toEqual(restarts);
 });
 
 it('neither probes nor restarts while there is a leader', async () => {
   const { state, pass } = member();
-  expect(await pass(60, true, ['silent', 'silent', 'answers', 'answers'])).toEqual([]);
+  expect(await pass(60, true, ['silent', 'silent', 'responds', 'responds'])).toEqual([]);
   expect(state.probes).toBe(0);
 });
 

@@ -6,12 +6,12 @@ import type { MemberStatus } from '../../cluster/etcd-supervisor/member-status.j
 import { backOffDelay } from '../../platform/retry/back-off.js';
 
 /** Milliseconds that the same picture must last. Each restart doubles them, so that a slow link has time to catch up. */
-const patience = { first: 3_000, longest: 12_000 };
-/** Milliseconds with a leader after which the patience starts over. */
+const stableTime = { first: 3_000, longest: 12_000 };
+/** Milliseconds with a leader after which the doubling starts over. */
 const steadyTime = 10_000;
 
 /** `down`: its machine responds, so a member that has ended there has closed its streams. */
-export type VoterContact = 'answers' | 'silent' | 'down';
+export type VoterContact = 'responds' | 'silent' | 'down';
 
 export type DeadStreamsDependencies = {
   /** At the last check. Undefined also after a restart, until the member has reached a majority. */
@@ -26,7 +26,7 @@ export type DeadStreamsDependencies = {
   readonly logger: Pick<Logger, 'warn'>;
 };
 
-/** Restarts a member without a leader whose streams are probably dead. That happens during the outage, when it costs nothing. */
+/** Restarts a member without a leader whose streams are probably dead. That happens during the outage, when nobody waits for it. */
 export class DeadStreams {
   private isLeaderless = false;
   /** What the probes have shown without a change. It causes one restart at most. */
@@ -38,15 +38,15 @@ export class DeadStreams {
 
   /** Call this a few times a second. It costs nothing while the member has a leader. */
   async step(): Promise<void> {
-    const { probeVoters, startDuration, restartMember, now, logger } = this.dependencies;
+    const { member, probeVoters, startDuration, restartMember, now, logger } = this.dependencies;
     if (!this.lacksLeader()) return;
     const began = now();
-    const key = pictureOf(await probeVoters());
+    const key = pictureOf(await probeVoters(), member() === undefined);
     if (key !== this.picture?.key)
       this.picture = key === undefined ? undefined : { key, since: began, isHandled: false };
     if (!this.lacksLeader() || this.picture?.isHandled !== false) return;
     // A large database takes a while to load, and would prolong a short outage.
-    const wait = backOffDelay(this.restarts, patience) + (startDuration() ?? Infinity);
+    const wait = backOffDelay(this.restarts, stableTime) + (startDuration() ?? Infinity);
     if (now() - this.picture.since < wait) return;
     this.picture.isHandled = true;
     this.restarts += 1;
@@ -70,10 +70,11 @@ export class DeadStreams {
 }
 
 /**
- * Undefined if stopped members explain the lack of a leader. A majority that answers should have one, unless a firewall has
- * forgotten the streams.
+ * Undefined if stopped members explain the lack of a leader. A majority that responds should have one, unless a firewall has
+ * forgotten the streams. But a member that `isNew` may have a leader, and says nothing until it has caught up.
  */
-function pictureOf(voters: readonly VoterContact[]): string | undefined {
-  const isMajority = voters.filter((one) => one === 'answers').length >= voters.length / 2;
-  return isMajority || voters.includes('silent') ? voters.map((one) => one === 'silent').join() : undefined;
+function pictureOf(voters: readonly VoterContact[], isNew: boolean): string | undefined {
+  const isMajority = voters.filter((one) => one === 'responds').length >= voters.length / 2;
+  const isSuspect = isMajority ? !isNew : voters.includes('silent');
+  return isSuspect ? voters.map((one) => one === 'silent').join() : undefined;
 }

@@ -44,7 +44,7 @@ const timeouts = {
 export type LeadershipDependencies = {
   readonly nodeId: string;
   readonly engine: Engine;
-  readonly peers: Pick<PeerMonitor, 'addresses' | 'statuses' | 'roundTrips'>;
+  readonly peers: Pick<PeerMonitor, 'addresses' | 'statuses' | 'roundTrips' | 'contactWith'>;
   readonly calls: Pick<NodeClient, 'ask'>;
   readonly members: () => readonly ClusterMember[];
   /** At the last check. */
@@ -144,8 +144,7 @@ export class Leadership {
     const blocked = new BlockedStreams<ClusterMember>({
       missing: () => {
         if (!member()?.leads) return [];
-        const { statuses } = dependencies.peers;
-        return this.otherVoters.filter(({ name }) => !statuses.has(name));
+        return this.otherVoters.filter(({ name }) => dependencies.peers.contactWith(name) === 'none');
       },
       isSilent: async ({ address }) => (await engine.peers.knock(address, timeouts.contact)) === 'silent',
       closeStreams: async ({ id }) => {
@@ -347,7 +346,7 @@ export class Leadership {
     const port = await peers.knock(address, timeouts.contact);
     if (port === 'silent') return 'silent';
     return port === 'accepted' && (await peers.answers(address, { deadline: timeouts.contact }))
-      ? 'answers'
+      ? 'responds'
       : 'down';
   }
 

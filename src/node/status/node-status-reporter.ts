@@ -56,6 +56,8 @@ export class NodeStatusReporter {
   private diskFree = 0;
   /** Why the member has ended, until it takes part again. */
   private fault = NodeFault.UNSPECIFIED;
+  /** A member that restarts during an outage says nothing until that ends, and operators compare the nodes' revisions then. */
+  private lastMember: MemberStatus | undefined;
   readonly comparison: SettingsComparison;
 
   constructor(private readonly dependencies: NodeStatusDependencies) {
@@ -116,8 +118,9 @@ export class NodeStatusReporter {
       ...copies,
       ...encodeClock(clock.read()),
     };
+    this.lastMember = member ?? this.lastMember;
     if (!member) {
-      const { revision = 0, sizeBytes = 0 } = this.dependencies.ownCopy.database ?? {};
+      const { revision = 0, sizeBytes = 0 } = this.dependencies.ownCopy.database ?? this.lastMember ?? {};
       const stored = { appliedRevision: BigInt(revision), databaseBytes: BigInt(sizeBytes) };
       return { ...base, ...stored, health: NodeHealth.NO_QUORUM, fault: this.fault };
     }

@@ -207,6 +207,8 @@ describeOnBed('a network outage (G19)', () => {
         () => nodes.every((node) => raftConnections(node) === 0),
         timeout,
       );
+      // Operators choose a survivor by it.
+      expect(await metricOf(leader, 'holdfast_store_revision')).toBeGreaterThan(0);
       for (const way of ways) await network.unblock(...way);
       await page(leader);
       await cluster.healthy(caller);

@@ -20,7 +20,6 @@ import { ownFolder } from '../config/own-folder.js';
 import { DirectAlerts } from '../operations/direct-alerts/direct-alerts.js';
 import { Unavailable, attempt } from '../operations/doctor/probes/attempt.js';
 import { pageLink } from '../rpc/http/page-link.js';
-import { bannerTexts } from '../process/banner-texts.js';
 import { forceExit } from '../process/force-exit.js';
 import type { StopSignal } from '../process/force-exit.js';
 import { limitHeapGrowth } from '../process/heap-growth.js';
@@ -258,13 +257,13 @@ async function offerLater(
 }
 
 function ownerLines(link: string): string {
-  return `${ownerLinkText(link, process.stdout.isTTY)}\n`;
+  return `${ownerLinkText(link)}\n`;
 }
 
 /** Names a command instead of a link, because the output may be kept in a log. Empty if the store does not answer. */
 async function ownerHint(server: HoldfastServer, words: string): Promise<string> {
   if (await server.chat.invitations.hasOwner().catch(() => true)) return '';
-  return `${bannerTexts().ownerHint}\n  ${programName()} admin invite --role owner${words}\n`;
+  return `This workspace has no owner yet. To become its owner, run this command on this machine and open the link it prints:\n  ${programName()} admin invite --role owner${words}\n`;
 }
 
 /** Undefined if the store does not answer; the server goes on without this information. */
@@ -280,9 +279,11 @@ async function settingsOf(server: HoldfastServer): Promise<ServiceSettings | und
 async function registrationLine(server: HoldfastServer, words: string): Promise<string> {
   const { registration } = (await settingsOf(server)) ?? {};
   if (registration !== 'open' && registration !== 'local') return '';
-  const texts = bannerTexts();
-  const byDefault = server.isPrivate ? texts.localRegistration : texts.invitedByDefault;
-  const rule = registration === 'open' ? texts.openRegistration : byDefault;
+  const byDefault = server.isPrivate
+    ? 'Only people on this machine can create an account without an invitation.'
+    : 'People need an invitation to create an account.';
+  const rule =
+    registration === 'open' ? 'Anyone who can reach these ports can create an account.' : byDefault;
   return `  ${rule} To change this, use ${programName()} admin registration${words}\n`;
 }
 
@@ -291,7 +292,7 @@ function waitingLine({ nodeId, peers, managed }: ClusterConfig, { awaitRestore }
   const condition = managed
     ? `a majority of its cluster is up${awaitRestore ? ' and has data' : ''}`
     : `${needed} of ${Object.keys(peers).join(', ')} are up${awaitRestore ? ' and have data' : ''}`;
-  return `${bannerTexts().starting(nodeId, condition)}\n`;
+  return `Holdfast ${nodeId} is starting. It will be ready once ${condition}.\n`;
 }
 
 async function banner(
@@ -305,16 +306,17 @@ async function banner(
     registrationLine(server, words),
     ownerLink === undefined ? ownerHint(server, words) : ownerLines(ownerLink),
   ]);
-  const snapshots = server.scheduledBackups.isLocal ? bannerTexts().dailySnapshots : '';
+  const snapshots = server.scheduledBackups.isLocal
+    ? "  Daily snapshots are kept in the data folder. They don't replace an off-site backup.\n"
+    : '';
   const where = (data: string) =>
     `  gRPC  ${listening.server}${(config.tls ?? config.acme) ? '  with TLS' : ''}\n  web   ${listening.web}\n  data  ${data}\n${snapshots}${registration}${owner}Stop it with Ctrl-C.\n`;
-  const texts = bannerTexts();
-  if (!config.cluster) return `${texts.single}\n${where(config.serverData)}`;
+  if (!config.cluster) return `Holdfast is running as a single server.\n${where(config.serverData)}`;
   const { nodeId, peers } = config.cluster;
   const { faultsToleratedMax, faultsToleratedNow, nodes } = await cluster.status();
   const size = config.cluster.managed ? nodes.length : Object.keys(peers).length;
-  const title = texts.cluster(nodeId, `${size} ${size === 1 ? 'node' : 'nodes'}`);
-  const tolerance = texts.tolerance(failedNodes(faultsToleratedMax), faultsToleratedNow);
+  const title = `Holdfast ${nodeId} is running in a cluster of ${size} ${size === 1 ? 'node' : 'nodes'}.`;
+  const tolerance = `tolerates ${failedNodes(faultsToleratedMax)} when all are up (${faultsToleratedNow} right now)`;
   return `${title}\n  ${tolerance}\n  raft  ${peers[nodeId] ?? ''}\n${where(ownFolder(config))}`;
 }
 

@@ -25,14 +25,14 @@ describe('holdfast admin', () => {
     const admin = async (...args: string[]) => shell.run(['admin', ...args, '--config', config]);
     expect(await admin('role', 'ann', 'owner')).toEqual({
       status: 0,
-      out: 'ann is an owner now.\n',
+      out: 'ann is now an owner.\n',
       err: '',
     });
     const socket = await stat(join(data, 'admin.socket'));
     expect([socket.isSocket(), socket.mode & 0o777]).toEqual([true, 0o600]);
     // An owner needs no access to the machine.
     expect((await people.ann.run(['admin', 'disable', 'ben'])).out).toBe(
-      'ben is disabled and logged out everywhere.\n',
+      'Disabled ben and signed them out everywhere.\n',
     );
     expect((await people.ben.run(['status'])).err).toContain('SESSION_ENDED');
     const refused = await people.cat.run(['admin', 'enable', 'ben']);
@@ -103,7 +103,7 @@ describe('holdfast admin', () => {
     const { status, out } = await shell.run(['status', '--config', config]);
     expect([status, out]).toEqual([
       0,
-      expect.stringContaining('A single server, which tolerates no failure.'),
+      expect.stringContaining('This is a single server, so it has no fault tolerance.'),
     ]);
     expect((await shell.run(['status'])).err).toContain('You are not signed in');
     expect((await shell.run(['--as', 'ann', 'status'])).err).toContain(
@@ -119,7 +119,7 @@ describe('holdfast admin', () => {
     await hal.run(['send', 'gil', 'I know where\nyou live']);
     await hal.run(['send', 'gil', 'Sorry']);
     expect((await gil.run(['report', 'hal', '1', 'This', 'scares', 'me.'])).out).toBe(
-      'The administrators of the service see your report.\n',
+      'The workspace admins can now see your report.\n',
     );
     await gil.run(['report', 'hal', '2']);
     await hal.run(['edit', 'gil', '2', 'Really sorry']);
@@ -127,17 +127,17 @@ describe('holdfast admin', () => {
     const [, id = ''] = /^(\S+) 2 /.exec(listed) ?? [];
     const time = String.raw`\d{4}-\d\d-\d\d \d\d:\d\d`;
     expect(listed.replaceAll(id, 'ID').replaceAll(new RegExp(time, 'g'), 'TIME')).toBe(
-      `ID 2  TIME, between two people, edited TIME
+      `ID 2  TIME, in a direct message, edited TIME
        hal: Really sorry
        reported by gil
-ID 1  TIME, between two people
+ID 1  TIME, in a direct message
        hal: I know where
      | you live
        reported by gil: This scares me.
 `,
     );
     expect((await admin('dismiss', id, '2')).out).toBe(
-      'The reports of message 2 are closed. The message stays.\n',
+      'Dismissed the reports about message 2. The message was not deleted.\n',
     );
     expect((await admin('erase', 'hal', '1')).err).toContain('Conversation not found. ');
     await admin('erase', id, '1');

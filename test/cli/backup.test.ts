@@ -146,7 +146,7 @@ it('backup and restore copy a server while people write, into a cluster, and tha
   const clustered = connect(node.address);
   await expectRestored(clustered, first, ann);
   const again = await shell.run(['restore', alone, ...own]);
-  expect(again.out).toContain('has been restored before: nothing was changed');
+  expect(again.out).toContain('was already restored: nothing was changed');
   expect(await textsOf(clustered)).toHaveLength(first);
 
   // A cluster, too, is copied as it is at one moment. What came after the first copy was lost: it is sent again.
@@ -167,7 +167,7 @@ it('backup and restore copy a server while people write, into a cluster, and tha
   // Also when that comes to mind only afterwards.
   expect(await last.stop()).toBe(0);
   const ended = await shell.run(['restore', copy, join(folder, 'back.json'), '--no-sessions']);
-  expect(ended.out).toContain('has been restored before: its sessions have ended now');
+  expect(ended.out).toContain('was already restored: the sessions from the backup have now been signed out');
   const reopened = await ServerProcess.start(folder, { config: { server_data: join(folder, 'back') } });
   const sending = ann.through(connect(reopened.address)).send(1);
   expect(await refusalOf(sending)).toBe('Unauthenticated SESSION_ENDED');

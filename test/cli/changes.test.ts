@@ -17,13 +17,13 @@ it('two people edit, answer, react, pin and forward, from the shell', async () =
     () => [plain, changes].every(({ err }) => err.includes('Watching')) && json.out.includes('connected'),
   );
   expect(await ana.run(['edit', 'ben', '1', 'Where are you?'])).toMatchObject({ out: 'Edited.\n' });
-  expect((await ben.run(['send', 'ana', '--reply-to', '1', 'Here'])).out).toBe('Sent, number 2.\n');
-  expect((await ana.run(['react', 'ben', '2', '👍'])).out).toBe('Done.\n');
+  expect((await ben.run(['send', 'ana', '--reply-to', '1', 'Here'])).out).toBe('Sent message 2.\n');
+  expect((await ana.run(['react', 'ben', '2', '👍'])).out).toBe('Reaction added.\n');
   expect((await ben.run(['pin', 'ana'])).err).toMatch(
     /^There are no pinned messages.* pin-conversation ana\n$/,
   );
   expect((await ben.run(['pin', 'ana', '1'])).out).toBe('Pinned.\n');
-  expect((await ben.run(['forward', 'ana', '1', 'cleo'])).out).toBe('Sent, number 1.\n');
+  expect((await ben.run(['forward', 'ana', '1', 'cleo'])).out).toBe('Sent message 1.\n');
   await ana.say('ben', 'the end');
   for (const one of [plain, changes, json]) await one.shows('the end');
   expect(told(plain.out)).toContain('    2  ben: Here\n');
@@ -62,15 +62,15 @@ it('two people edit, answer, react, pin and forward, from the shell', async () =
   );
   expect(objects((await cleo.run(['--json', 'read', 'ben'])).out)).toMatchObject([{ forwarded_from: 'ana' }]);
   expect((await ana.run(['readers', 'ben', '1'])).out).toBe('ben\n');
-  expect((await ben.run(['account', 'privacy', '--hide', 'reading'])).out).toMatch(/have read +hidden/);
-  expect((await ana.run(['readers', 'ben', '1'])).out).toBe('Nobody yet, as far as it is shown.\n');
+  expect((await ben.run(['account', 'privacy', '--hide', 'reading'])).out).toMatch(/read receipts +hidden/);
+  expect((await ana.run(['readers', 'ben', '1'])).out).toBe('No read receipts yet.\n');
   const own = await ben.run(['--json', 'readers', 'ana', '2']);
   expect(objects(own.out)).toMatchObject([{ people: [], count: 0, withheld: true }]);
   expect(await ben.run(['account', 'privacy', '--show', 'everything'])).toMatchObject({ status: 2 });
 
   await ana.run(['group', 'create', '#ops', 'ben']);
   const required = await ana.run(['group', 'set', '#ops', '--read-receipts', 'required']);
-  expect(required.out).toMatch(/see who has read +everyone, without exception/);
+  expect(required.out).toMatch(/read receipts +required for all members/);
   await ana.run(['send', '#ops', 'News']);
   expect((await ben.run(['read', '#ops'])).err).toContain('can see who has read each message');
   expect((await ana.run(['readers', '#ops', '3'])).out).toBe('ben\n');

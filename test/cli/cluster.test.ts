@@ -71,8 +71,8 @@ it('runs a cluster, says what it tolerates, goes on without a node, and continue
   const data = join(folder, 'nodes');
   const startPort = await freeStartPort(offsets);
   const launcher = Launcher.start(data, startPort);
-  await launcher.says('Any 1 node may fail when all are up; now 1 more may.');
-  await launcher.says('The first person who opens this link becomes its owner:');
+  await launcher.says('The cluster can survive 1 node failure.');
+  await launcher.says('The first person to open this link becomes its owner:');
   expect(launcher.output).toMatch(new RegExp(`http://localhost:${startPort - 808}/#/signup/\\S+`));
   const servers = ['--server', `localhost:${startPort + 1}`];
   const shell = new CommandLine(join(folder, 'home'), '');
@@ -95,7 +95,7 @@ it('runs a cluster, says what it tolerates, goes on without a node, and continue
       })),
     });
   expect(await status()).toContain('node3');
-  await expect.poll(status).toContain('Any 1 node may fail when all are up; now 1 more may.');
+  await expect.poll(status).toContain('The cluster can survive 1 node failure.');
 
   // Whoever has none of the nodes' certificates takes no part on their Raft ports.
   const stranger = new PeerClient({ scheme: 'http', tls: undefined });
@@ -114,7 +114,7 @@ it('runs a cluster, says what it tolerates, goes on without a node, and continue
   const second = await nodeProcess(launcher.pid, 1);
   process.kill(second, 'SIGKILL');
   await launcher.says('node2 ended by SIGKILL');
-  await launcher.says('now no more may.');
+  await launcher.says('No fault tolerance: the next node failure stops the cluster.');
   const refused = await shell.run(['node', 'remove', config, '--node-id', 'node1', 'node3']);
   expect([refused.status, refused.err]).toEqual([1, expect.stringContaining('a majority needs 2')]);
   // The one that the login went through is gone; the command line knows the others.
@@ -125,7 +125,7 @@ it('runs a cluster, says what it tolerates, goes on without a node, and continue
   await eventually('all of it has ended', () => nodes.every((pid) => processTree(pid).length === 0));
 
   const again = Launcher.start(data, startPort);
-  await again.says('now 1 more may.');
+  await again.says('The cluster can survive 1 node failure.');
   expect((await shell.run(['--as', 'ben', 'read', 'ann'])).out).toContain('still here');
   expect(await again.interrupt()).toBe(0);
 }, 180_000);
@@ -148,7 +148,7 @@ it('goes on without one node that cannot start, and says why', async () => {
   onTestFinished(() => void other.close());
   const launcher = Launcher.start(join(await temporaryFolder(), 'nodes'), startPort);
   await launcher.says(`port ${startPort + 2} is in use by another program`);
-  await launcher.says('now no more may.');
+  await launcher.says('No fault tolerance: the next node failure stops the cluster.');
   expect(await launcher.interrupt()).toBe(0);
 });
 

@@ -37,7 +37,7 @@ async function startProcessWithTwo() {
 async function createTwo(shell: CommandLine): Promise<void> {
   for (const name of ['ann', 'ben']) {
     const made = await shell.run(['account', 'create', name], password);
-    expect(made).toEqual({ status: 0, out: `Welcome, ${name}. You are logged in.\n`, err: '' });
+    expect(made).toEqual({ status: 0, out: `Welcome, ${name}. You are signed in.\n`, err: '' });
   }
 }
 
@@ -92,7 +92,7 @@ describe('a conversation from a shell', () => {
     const silent = shell.spawn(process.execPath, [program, '--as', 'ann', 'send', 'ben']);
     const line = `'${process.execPath}' '${program}' --as ann send ben`;
     const inShell = async (text: string) => shell.spawn('bash', ['--norc', '-c', text]).ended();
-    expect(await inShell(`echo hi | ${line}`)).toMatchObject({ status: 0, out: 'Sent, number 1.\n' });
+    expect(await inShell(`echo hi | ${line}`)).toMatchObject({ status: 0, out: 'Sent message 1.\n' });
     const missing = { status: 2, out: '', err: expect.stringContaining("argument 'text'") as string };
     expect(await inShell(`${line} </dev/null`)).toEqual(missing);
     expect(await inShell(`${line} <&-`)).toEqual(missing);
@@ -102,8 +102,8 @@ describe('a conversation from a shell', () => {
   it('takes all words of a text, whatever they look like', async () => {
     const { shell } = await startWithTwo();
     const send = (...words: string[]) => shell.run(['--as', 'ann', 'send', 'ben', ...words]);
-    expect((await send('use', '--json', 'for', 'scripts')).out).toBe('Sent, number 1.\n');
-    expect((await send('try', 'it', 'with', '-h')).out).toBe('Sent, number 2.\n');
+    expect((await send('use', '--json', 'for', 'scripts')).out).toBe('Sent message 1.\n');
+    expect((await send('try', 'it', 'with', '-h')).out).toBe('Sent message 2.\n');
     expect(await send('df', '-h')).toMatchObject({
       status: 2,
       err: expect.stringContaining('Nothing was sent') as string,
@@ -276,7 +276,7 @@ describe('what is asked of a person', () => {
     ]);
     await rm(join(home, 'sessions'), { recursive: true });
     expect((await shell.run(['login', 'ann'], password)).status).toBe(0);
-    expect((await shell.run(['sessions'])).out).toMatch(/^[^\n]+this one[^\n]+\n$/);
+    expect((await shell.run(['sessions'])).out).toMatch(/^[^\n]+this device[^\n]+\n$/);
   });
 
   it('tells names that mean something to the language from those of people', async () => {

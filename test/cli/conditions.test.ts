@@ -21,8 +21,10 @@ it('names dead nodes in the log, the status and the metrics, also after a start 
   expect(await metrics()).toContain('{id="NODE_DOWN",severity="warning",node="node3",announced="false"} 1');
   const lines = await status();
   expect(lines).toMatch(/^Warning: node3 is down/m);
-  // The released line about fault tolerance says the same.
-  expect(lines).not.toContain('No fault tolerance');
+  // The line below the table says it, so the condition is not repeated.
+  expect(lines.match(/No fault tolerance.*/g)).toEqual([
+    'No fault tolerance: the next node failure stops the cluster.',
+  ]);
   expect(
     (JSON.parse(await status('--json')) as { conditions: object[] }).conditions.slice(0, 2),
   ).toMatchObject([

@@ -58,7 +58,7 @@ it('sends files with and without a text, and saves them', async () => {
   const report = await make('report.pdf', content);
   const greetings = await make(typed);
   const odd = await make('a\nb');
-  expect((await ann.run(['send', 'ben', '--file', report])).out).toBe('Sent, number 1.\n');
+  expect((await ann.run(['send', 'ben', '--file', report])).out).toBe('Sent message 1.\n');
   await ann.run(['send', 'ben', '--file', greetings, '--file', odd, 'See', 'this']);
   await ann.run(['send', 'ben', '--file', '-', '--name', 'up.txt'], 'up');
   const lines = (await ben.run(['read', 'ann'])).out;

@@ -17,11 +17,10 @@ it('serve says how to become the owner until there is one, and prints no link', 
     return server;
   };
   const first = await serve();
-  // Scripts wait for these lines, so they keep their released wording.
-  expect(first.out).toMatch(/^Holdfast is running, as a single server\.\n {2}gRPC {2}\S+\n {2}web {3}http/m);
+  expect(first.out).toMatch(/^Holdfast is running as a single server\.\n {2}gRPC {2}\S+\n {2}web {3}http/m);
   expect(first.out).toContain('  Only people on this machine can create an account without an invitation.');
   expect(first.out).toContain(
-    'This service has no owner yet. To become its owner, run this on this machine and open the link that it prints:',
+    'This workspace has no owner yet. To become its owner, run this command on this machine and open the link it prints:',
   );
   expect(first.out).not.toContain('signup');
   const [command = ''] = /admin invite --role owner.*/.exec(first.out) ?? [];

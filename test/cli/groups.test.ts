@@ -29,7 +29,7 @@ it('several people talk in a group, from the shell', async () => {
   const only = shell.spawn(process.execPath, [program, '--as', 'cleo', 'watch', '#ops']);
   await eventually('they watch', () => watching.err.includes('as ben') && only.err.includes('as cleo'));
   expect(await ana.run(['send', '#ops', '@ben, @dan and @dna: ready?'])).toMatchObject({
-    out: 'Sent, number 2.\n',
+    out: 'Sent message 2.\n',
     err:
       "dan is not in #ops and was not notified. To add dan: npx holdfast --as ana channel add '#ops' dan\n" +
       '@dna did not notify anyone, because no member has that username.\n',
@@ -59,7 +59,7 @@ it('several people talk in a group, from the shell', async () => {
   );
   // A newcomer reads what came since.
   expect(told((await dan.run(['read', '#ops'])).out)).toBe('    3  ana added dan\n    4  cleo: welcome\n');
-  expect((await dan.run(['mark-read', '#ops'])).out).toBe('Read up to number 4.\n');
+  expect((await dan.run(['mark-read', '#ops'])).out).toBe('Marked as read up to message 4.\n');
 
   expect((await dan.run(['mute', '#ops', '--for', '8h'])).out).toMatch(
     /^#ops is muted until \d{4}-\d\d-\d\d \d\d:\d\d\.\n$/,
@@ -67,7 +67,7 @@ it('several people talk in a group, from the shell', async () => {
   expect((await dan.run(['conversations'])).out).toMatch(/^'#ops' +\(muted\) +cleo: welcome$/m);
   const [muted] = objects((await dan.run(['--json', 'conversations', '--groups'])).out);
   expect(muted).toMatchObject({ handle: 'ops', notifications: { level: 'none' } });
-  expect((await dan.run(['unmute', '#ops'])).out).toBe('#ops notifies you as usual.\n');
+  expect((await dan.run(['unmute', '#ops'])).out).toBe('#ops is no longer muted.\n');
   expect((await dan.run(['conversations'])).out).not.toContain('muted');
   expect(await dan.run(['mute', '#ops', '--for', 'ever'])).toMatchObject({ status: 2 });
 
@@ -140,7 +140,7 @@ itLong(
     const { ana, ben } = people;
     const title = "Ana's trip";
     await ana.client.groups.create({ title, usernames: ['ben'] });
-    expect((await ana.run(['send', title, 'ok'])).out).toBe('Sent, number 2.\n');
+    expect((await ana.run(['send', title, 'ok'])).out).toBe('Sent message 2.\n');
     expect((await ben.run(['react', title, '2', '👍'])).status).toBe(0);
     expect((await ben.run(['read', title])).out).toContain('ana: ok');
     expect((await ben.run(['forward', title, '2', title])).status).toBe(0);
@@ -174,7 +174,7 @@ itLong('asks before many people are notified, or a group is deleted', async () =
   expect((await ana.run(['send', '#ops', '@here: up!'])).err).toContain(
     '@here notifies everyone who is online in #ops (11 members in total). Add --yes',
   );
-  expect((await ana.run(['send', '--yes', '#ops', '@all: up!'])).out).toBe('Sent, number 2.\n');
+  expect((await ana.run(['send', '--yes', '#ops', '@all: up!'])).out).toBe('Sent message 2.\n');
   expect((await ana.run(['send', '#ops', 'type `@all` for that'])).status).toBe(0);
 
   const answer = async (args: readonly string[], question: string, text: string) => {
@@ -195,7 +195,7 @@ itLong('asks before many people are notified, or a group is deleted', async () =
     'holdfast: Canceled. Nothing was changed.',
   ]);
   expect((await answer(['group', 'delete', '#ops'], question, '\u0003'))[0]).toBe(130);
-  expect((await ana.run(['group', 'delete', '#ops', '--yes'])).out).toBe('#ops is deleted.\n');
+  expect((await ana.run(['group', 'delete', '#ops', '--yes'])).out).toBe('Deleted #ops.\n');
 });
 
 itLong('what is mistyped or missing gets an answer that helps', async () => {
@@ -231,12 +231,12 @@ itLong('what is mistyped or missing gets an answer that helps', async () => {
   );
   // Whoever mutes somebody who writes in groups only may want more.
   expect((await ana.run(['mute', 'ben'])).out).toBe(
-    'ben is muted. To hide what ben writes in groups, too: npx holdfast --as ana block ben\n',
+    "ben is muted. To also hide ben's messages in channels: npx holdfast --as ana block ben\n",
   );
   expect((await ben.run(['group', 'join', '#"Family"'])).err).toContain('Ask a member of "Family"');
   // Several people are logged in: it is said who sends.
   const sent = await shell.run(['send', '#ops', 'hi']);
-  expect([sent.out, sent.err]).toEqual(['Sent, number 2.\n', expect.stringContaining('Sending as ana.')]);
+  expect([sent.out, sent.err]).toEqual(['Sent message 2.\n', expect.stringContaining('Sending as ana.')]);
 
   // Groups of the same name can be told apart.
   const other = await ben.client.groups.create({ title: 'Family', usernames: ['ana'] });
@@ -250,7 +250,7 @@ itLong('what is mistyped or missing gets an answer that helps', async () => {
   expect((await ana.run(['group', 'list', 'o?s'])).out).toMatch(/^'#ops' .*\n$/);
   expect((await ana.run(['conversations'])).out).toContain(`'#"Family"'  id:${family.id} `);
   const left = await ben.run(['group', 'leave', `id:${other.id}`]);
-  expect(left.out).toBe('You have left #"Family". ana owns it now.\n');
+  expect(left.out).toBe('You left #"Family". ana is the new owner.\n');
 });
 
 itLong('somebody is blocked, and what they wrote is reported to the moderators', async () => {
@@ -260,7 +260,7 @@ itLong('somebody is blocked, and what they wrote is reported to the moderators',
   await cat.client.sendMessage({ target: { conversationId: id }, text: '@ben fool', clientMessageId: 'a' });
   expect((await ben.run(['conversations'])).out).toContain('1 unread, 1 for you');
   expect(await ben.run(['block', 'cat'])).toMatchObject({
-    out: 'cat is blocked, and is not told.\n',
+    out: "Blocked cat. They won't be told.\n",
     err: 'To undo: npx holdfast --as ben unblock cat\n',
   });
   await cat.say('ben', 'private');
@@ -269,7 +269,7 @@ itLong('somebody is blocked, and what they wrote is reported to the moderators',
   expect((await ben.run(['blocked'])).out).toMatch(/^cat  \d{4}-/);
 
   expect((await ben.run(['report', '#ops', '2', 'He', 'insults.'])).out).toBe(
-    'The moderators of #ops and the administrators of the service see your report.\n',
+    'The moderators of #ops and the workspace admins can now see your report.\n',
   );
   expect((await ben.run(['group', 'reports', '#ops'])).err).toContain('(MODERATORS_ONLY)');
   const reports = await ann.run(['group', 'reports', '#ops']);
@@ -278,6 +278,6 @@ itLong('somebody is blocked, and what they wrote is reported to the moderators',
   await ann.run(['group', 'dismiss', '#ops', '2']);
   expect((await ann.run(['group', 'reports', '#ops'])).err).toBe('There are no reported messages.\n');
 
-  expect((await ben.run(['unblock', 'cat'])).out).toBe('cat can reach you again.\n');
+  expect((await ben.run(['unblock', 'cat'])).out).toBe('Unblocked cat.\n');
   expect((await ben.run(['blocked'])).err).toBe("You haven't blocked anyone.\n");
 });

@@ -565,7 +565,7 @@ it('every command prints one object a line with --json, and nothing else', async
   const unnamed = await shell.run(['node', 'remove', ...own, 'node2']);
   expect([unnamed.status, unnamed.out]).toEqual([
     0,
-    'node2 is not a member. One that has not started yet is: remove it by its address, localhost:1.\n',
+    'node2 is not a member. To remove the member that has not started yet, use its address, localhost:1.\n',
   ]);
   const third = await shell.run(['node', 'add', ...own, 'node3', 'localhost:3']);
   expect(third.err).toContain('the member at localhost:1 has not been started yet. Start it, or remove it');

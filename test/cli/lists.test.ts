@@ -79,13 +79,17 @@ describe('mark-read', () => {
       const { items } = await ben.client.listConversations();
       return Object.fromEntries(items.map(({ title, unreadCount }) => [title, unreadCount]));
     };
-    expect((await ben.run(['mark-read', 'ann', '1'])).out).toBe('Read up to number 1.\n');
+    expect((await ben.run(['mark-read', 'ann', '1'])).out).toBe('Marked as read up to message 1.\n');
     expect(await unread()).toEqual({ ann: 2, cat: 1 });
-    expect((await ben.run(['mark-read', 'ann'])).out).toBe('Read up to number 3.\n');
+    expect((await ben.run(['mark-read', 'ann'])).out).toBe('Marked as read up to message 3.\n');
     expect(await unread()).toEqual({ ann: 0, cat: 1 });
     await ann.say('ben', 'five');
     const all = await ben.run(['mark-read', '--all']);
-    expect(all.out.split('\n').sort()).toEqual(['', 'Read up to number 1: cat', 'Read up to number 4: ann']);
+    expect(all.out.split('\n').sort()).toEqual([
+      '',
+      'Marked as read up to message 1: cat',
+      'Marked as read up to message 4: ann',
+    ]);
     expect(await unread()).toEqual({ ann: 0, cat: 0 });
     expect(await ben.run(['mark-read', '--all'])).toEqual({
       status: 0,
@@ -114,7 +118,7 @@ describe('what belongs to one person', () => {
     expect((await ben.run(['saved'])).err).toBe('You have no saved messages.\n');
     expect((await ben.run(['save', 'ann', '9'])).err).toContain('(MESSAGE_NOT_FOUND)');
 
-    expect((await ben.run(['draft', 'ann', 'I', 'think'])).out).toBe('Kept.\n');
+    expect((await ben.run(['draft', 'ann', 'I', 'think'])).out).toBe('Draft saved.\n');
     const refused = await ben.run(['draft', 'ann', 'Something else']);
     expect([refused.status, refused.err]).toEqual([
       1,
@@ -124,13 +128,13 @@ describe('what belongs to one person', () => {
     await ben.run(['draft', 'ann', '--replace', 'Something else']);
     expect((await ben.run(['drafts'])).out).toMatch(/^ann .+ Something else\n$/);
     const remove = async () => (await ben.run(['draft', 'ann', '--remove'])).out;
-    expect([await remove(), await remove()]).toEqual(['The draft is removed.\n', 'There was no draft.\n']);
+    expect([await remove(), await remove()]).toEqual(['Draft discarded.\n', 'There was no draft.\n']);
     expect((await ben.run(['drafts'])).err).toBe('You have no drafts.\n');
 
     await ben.run(['mark-read', 'ann']);
     await ben.run(['mark-unread', 'ann']);
     expect((await ben.run(['conversations'])).out).toContain('marked unread');
-    expect((await ben.run(['mark-read', '--all'])).out).toBe('Read up to number 1: ann\n');
+    expect((await ben.run(['mark-read', '--all'])).out).toBe('Marked as read up to message 1: ann\n');
     expect((await ben.run(['conversations'])).out).not.toContain('marked');
 
     await ben.run(['pin-conversation', 'ann']);
@@ -145,7 +149,7 @@ describe('what belongs to one person', () => {
     expect(out).toContain(' 09:00: See you\n');
     const [id = ''] = /\w+$/.exec(out.trim()) ?? [];
     expect((await ben.run(['scheduled'])).out).toMatch(new RegExp(`^${id} +ann .+ See you\n$`));
-    expect((await ben.run(['unschedule', id])).out).toBe('Cancelled.\n');
+    expect((await ben.run(['unschedule', id])).out).toBe('Canceled.\n');
     expect((await ben.run(['unschedule', id])).err).toContain('It was already sent or canceled');
   });
 });

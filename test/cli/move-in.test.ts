@@ -47,7 +47,9 @@ it('moves a team in after a dry run and the word of the administrator, and names
     });
   expect((await run(await later(['UK']), '--yes')).out).toContain('has only former members');
   const again = (await run(await later(['UI']), '--yes')).out;
-  expect(again).toContain('#bridge: no longer in the private channel, so removed here: jon.');
+  expect(again).toContain(
+    '#bridge: these people were removed, because the export no longer lists them in this private channel: jon.',
+  );
   expect(again).toMatch(/\nfiles +1 +1 +0 +0\n/);
 
   const stray = await zipOf({ ...files, 'stray/2020-09-14.json': [said(9, 'UI', 'lost')] });

@@ -76,7 +76,7 @@ it('is told as sent when another command has sent it meanwhile', async () => {
   const other = new CommandLine(home, server.address);
   expect(await other.run(['--as', 'ann', 'outbox', '--send'])).toMatchObject({ status: 0 });
   wire.set('forward');
-  expect(await send).toMatchObject({ status: 0, out: 'Sent, number 1.\n' });
+  expect(await send).toMatchObject({ status: 0, out: 'Sent message 1.\n' });
 });
 
 describe('a message that cannot be sent', () => {
@@ -94,7 +94,7 @@ describe('a message that cannot be sent', () => {
     ]);
     wire.set('forward');
     const { status, out, err } = await ann('send', 'ben', 'three');
-    expect([status, out]).toEqual([0, 'Sent, number 3.\n']);
+    expect([status, out]).toEqual([0, 'Sent message 3.\n']);
     expect(err).toContain('Sending 2 messages from the outbox');
     expect(err).toContain('Sent message 1 to ben: one');
     expect(await waiting()).toEqual([]);
@@ -224,11 +224,11 @@ describe('a message that is refused', () => {
     expect(entry).toMatchObject({ to: 'nobody', state: 'refused', reason: 'ACCOUNT_NOT_FOUND' });
     const key = String(entry?.key);
     expect((await ann('outbox')).out).toContain(`${key.slice(0, 8)}  `);
-    expect((await ann('outbox', '--again', key.slice(0, 8))).out).toContain('refused (ACCOUNT_NOT_FOUND)');
+    expect((await ann('outbox', '--again', key.slice(0, 8))).out).toContain('rejected (ACCOUNT_NOT_FOUND)');
     expect((await ann('outbox', '--drop', 'x')).status).toBe(1);
-    expect((await ann('outbox', '--drop', key)).out).toContain('Dropped 1.');
+    expect((await ann('outbox', '--drop', key)).out).toContain('Messages discarded: 1.');
     expect(await waiting()).toEqual([]);
-    expect((await ann('outbox', '--drop', 'all')).out).toBe('Nothing waits to be sent.\n');
+    expect((await ann('outbox', '--drop', 'all')).out).toBe('The outbox is empty.\n');
   });
 });
 

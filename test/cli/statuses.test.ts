@@ -184,9 +184,9 @@ describe('a message with an id of its own', () => {
     // Servers then look for it in all of the conversation.
     const [entry] = await new OutboxFolder(home, ann.saved.accountId).load();
     expect(entry).toMatchObject({ clientMessageId: 'once', knownSeq: 0 });
-    expect(await send('hello')).toMatchObject({ status: 0, out: 'Sent, number 1.\n' });
+    expect(await send('hello')).toMatchObject({ status: 0, out: 'Sent message 1.\n' });
     await ann.say('ben', 'another');
-    expect(await send('hello', '--known', '0')).toMatchObject({ status: 0, out: 'Sent, number 1.\n' });
+    expect(await send('hello', '--known', '0')).toMatchObject({ status: 0, out: 'Sent message 1.\n' });
     const other = await send('something else');
     expect([other.status, other.err]).toEqual([1, expect.stringContaining('CLIENT_MESSAGE_ID_REUSED')]);
     expect((await ann.run(['send', 'ben', '--id', 'with a space', 'x'])).status).toBe(2);
@@ -215,7 +215,7 @@ describe('the environment', () => {
     const xdg = ['env', '-u', 'HOLDFAST_HOME', `XDG_STATE_HOME=${state}`, `XDG_CONFIG_HOME=${config}`];
     const [command, ...args] = [...xdg, 'bash', '--norc', '-c', line, process.execPath, program];
     const running = shell.spawn(command, args);
-    expect((await running.ended()).out).toMatch(/You are logged in as ann\.\nben +hi\n/);
+    expect((await running.ended()).out).toMatch(/Signed in as ann\.\nben +hi\n/);
     const files = await shell.spawn('find', [state, config, '-type', 'f', '-printf', '%m %P\\n']).ended();
     expect(files.out.split('\n').filter(Boolean).sort()).toEqual([
       '600 holdfast/current-user',

@@ -33,7 +33,7 @@ it('a server learns at its start of a backup that was made while it was stopped,
   expect(backedUp.err).toContain('1 chunk of file data could not be read');
   expect(backedUp.status).toBe(6);
   expect((await shell.run(['backup', '--verify', lacking])).out).toMatch(
-    /is undamaged: .*1 file.* It lacks 1 piece/,
+    /is undamaged: .*1 file.* It is missing 1 chunk/,
   );
   const exported = await shell.run(['export', '-', config]);
   expect(exported.err).toContain('1 uploaded file could not be read');

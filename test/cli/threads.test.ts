@@ -10,7 +10,7 @@ it('people answer, read, follow and move in threads, from the shell', async () =
   await ann.run(['send', '#ops', '--title', 'Pump 3', 'It has stopped.']);
   await ben.run(['send', '#ops', '--thread', '2', 'The fuse, @ann?']);
   await ben.run(['send', '#ops', 'No, the belt.']);
-  expect((await ben.run(['thread', 'move', '#ops', '4', '3'])).out).toBe('Number 4 is in thread 2 now.\n');
+  expect((await ben.run(['thread', 'move', '#ops', '4', '3'])).out).toBe('Moved message 4 to thread 2.\n');
   expect((await ann.run(['thread', 'list'])).out).toBe("'#ops'  2  2 replies, 2 unread, 1 for you  Pump 3\n");
   expect(told((await ann.run(['thread', 'read', '#ops', '4', '--limit', '1'])).out)).toBe(
     '    2  ann: It has stopped.\n       (title: Pump 3)\n    3  ben: The fuse, @ann?\n',
@@ -25,7 +25,7 @@ it('people answer, read, follow and move in threads, from the shell', async () =
   expect(objects(answer.out)).toMatchObject([{ seq: 5, thread_seq: 2, also_to_group: true }]);
   expect((await ann.run(['thread', 'list'])).err).toBe("You aren't following any threads.\n");
   expect((await ann.run(['thread', 'title', '#ops', '5', 'Pump', '3', 'runs'])).out).toBe(
-    'Its title is: Pump 3 runs\n',
+    'Title set: Pump 3 runs\n',
   );
   expect((await ann.run(['read', '#ops', '--after', '4', '--changes'])).out).toContain('(in thread 2)');
   expect(told((await ann.run(['read', '#ops', '--after', '4'])).out)).toBe(
@@ -34,7 +34,7 @@ it('people answer, read, follow and move in threads, from the shell', async () =
   expect((await ann.run(['thread', 'move', '#ops', '4'])).status).toBe(2);
   expect((await ben.run(['send', 'ann', '--thread', '1', 'hi'])).status).toBe(1);
   expect((await ann.run(['group', 'set', '#ops', '--titles', 'required'])).out).toContain(
-    'every new message begins a topic',
+    'every new message starts a thread',
   );
 });
 

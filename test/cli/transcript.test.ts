@@ -27,8 +27,8 @@ it('prints a period with older roots, polls and acknowledgements, and marks noth
   const { out } = await cat.run(['transcript', '#ops', '--since', since.toISOString()]);
   expect(out).toMatch(/old root.*new reply.*was deleted.*Pizza.*Fire.*Messages in the period: 4\.\n$/s);
   expect(out).toMatch(/^Acknowledged .* by `ben`$/m);
-  expect(out).toContain('The transcript is complete only if its last line counts the messages.');
-  expect(out).toContain('From before the period: its thread continues below.');
+  expect(out).toContain('A complete transcript ends with a count of its messages.');
+  expect(out).toContain('This message is from before the period. Its thread continues below.');
   expect(out).toContain('Not acknowledged by `cat`');
   expect(out).not.toMatch(/unrelated|secret/);
   const document = (
@@ -41,6 +41,6 @@ it('prints a period with older roots, polls and acknowledgements, and marks noth
   expect(document).toContain("cat didn't acknowledge");
   expect(document).not.toMatch(/unrelated|secret/);
   expect(await cat.client.getConversation(target)).toMatchObject({ readSeq });
-  expect((await ana.run(['transcript', '#ops', '--since', '1h'])).out).toContain('ana created the group');
+  expect((await ana.run(['transcript', '#ops', '--since', '1h'])).out).toContain('ana created the channel');
   expect((await cat.run(['transcript', '#ops', '--since', '1h', '--until', '2h'])).status).toBe(2);
 });

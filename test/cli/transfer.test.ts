@@ -64,7 +64,7 @@ describe('export and import', () => {
     const imported = await shell.run(['import', file, to]);
     expect(imported).toEqual({
       status: 0,
-      out: 'Imported 2 accounts, 1 conversation and 2 messages. Everyone has to log in again.\n',
+      out: 'Imported 2 accounts, 1 conversation and 2 messages. Everyone has to sign in again.\n',
       err: '',
     });
     const again = await shell.run(['--json', 'import', file, to]);

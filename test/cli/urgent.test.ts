@@ -8,7 +8,7 @@ it('sends, lists, acknowledges and cancels urgent messages', async () => {
   for (const options of [['--each'], ['--wait'], ['--urgent', '--to', ''], ['--urgent', '--timeout', '1s']])
     expect((await ana.run(['send', 'ben', ...options, 'Fire'])).status).toBe(2);
   const sent = await ana.run(['send', 'ben', '--urgent', 'Fire']);
-  expect(sent.out).toBe('Sent, number 1.\n');
+  expect(sent.out).toBe('Sent message 1.\n');
   expect(sent.err).toContain("Can't be reached right now: ben (no device).");
   await expect
     .poll(async () => (await ana.run(['urgent', 'show', 'ben', '1'])).out)

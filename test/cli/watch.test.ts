@@ -149,12 +149,12 @@ describe('watch --mentions', () => {
     await running.shows('after the muted one"');
     await people.bot.run(['unmute', `id:${id}`]);
     const quiet = await people.bot.run(['quiet', 'now', '2h']);
-    expect(quiet.out).toMatch(/^now +quiet until 20/);
+    expect(quiet.out).toMatch(/^now +notifications are paused until 20/);
     await people.ann.say('bot', 'in quiet hours');
     await people.bot.run(['quiet', 'allow', '--word', 'fire']);
     await people.ann.say('bot', 'FIRE');
     await running.shows('FIRE"');
-    expect((await people.bot.run(['quiet', 'end'])).out).toContain('not quiet');
+    expect((await people.bot.run(['quiet', 'end'])).out).toContain('notifications are on');
     await stop(running);
     await people.ann.client.sendMessage({ target, text: '@bot meanwhile', clientMessageId: 'meanwhile' });
     const again = watch();
@@ -258,7 +258,9 @@ describe('watch', () => {
     await people.ann.say('bot', 'to be edited');
     await running.shows('ann: to be edited');
     await people.ann.run(['edit', 'bot', '1', 'edited']);
-    await running.shows('something has changed in the conversation with ann: read it again\n');
+    await running.shows(
+      'some updates in the conversation with ann were missed; use the "read" command to see the latest messages\n',
+    );
     await stop(running);
   });
 });

@@ -147,7 +147,7 @@ it.each(Object.entries(exported))('imports the emoji of %s with their reactions,
   const [first, second] = [await move(chat, folder), await move(chat, folder)];
   expect([first.notes, total(first, 'reactions', 'added')]).toEqual([['Custom emoji: 2 new.'], 1]);
   expect([second.notes, total(second, 'reactions', 'added')]).toEqual([['Custom emoji: 2 already here.'], 0]);
-  expect(printed(second)).toContain('Custom emoji: 2 there already.');
+  expect(printed(second)).toContain('Custom emoji: 2 already here.');
 });
 
 it('imports emoji whose names are not allowed under other names, also in texts and reactions', async () => {

@@ -48,7 +48,8 @@ it.each(['P', 'O'])(
       'dora: the offer',
       'dora: welcome',
     ]);
-    for (const report of reports) expect(printed(report)).toMatch(/#hiring: .* not added: emil\./);
+    for (const report of reports)
+      expect(printed(report)).toMatch(/#hiring: these people were not added, .*: emil\./);
   },
 );
 
@@ -78,7 +79,7 @@ it("people whom Slack's export does not show as full members become guests", asy
   });
   const report = await move(chat, await folderOf(files));
   expect(guestsOf(report)).toEqual(['jon', 'xena', 'vendor']);
-  expect(printed(report)).toContain('full members (admin role): jon, xena, vendor.');
+  expect(printed(report)).toContain('full members (run "admin role" to change a role): jon, xena, vendor.');
 });
 
 it('org_users.json makes no full members of guests, or of the people of other workspaces', async () => {
@@ -110,7 +111,7 @@ it.each([
   ];
   const report = await move(chat, await mattermost(...people, channel('hiring', 'O'), ...more));
   expect(guestsOf(report)).toEqual(['fred', 'gus']);
-  expect(printed(report)).toContain('full members (admin role): fred, gus.');
+  expect(printed(report)).toContain('full members (run "admin role" to change a role): fred, gus.');
 });
 
 it('a later import names who is deactivated or a guest since, and has no link for the deactivated', async () => {
@@ -124,9 +125,15 @@ it('a later import names who is deactivated or a guest since, and has no link fo
     user('ida', [], { ...guest, ...gone }),
   );
   for (const report of [await move(chat, newer, { dryRun: true }), await move(chat, newer)]) {
-    expect(printed(report)).toContain('Deactivated there, active here (admin disable): gus.');
-    expect(printed(report)).toContain('members here (admin role): hal.');
-    expect(printed(report)).toContain('guests here unless they are disabled (admin disable): ida.');
+    expect(printed(report)).toContain(
+      'Deactivated in the export, but active here (run "admin disable" to disable an account): gus.',
+    );
+    expect(printed(report)).toContain(
+      'external users in the export (run "admin role" to change a role): hal.',
+    );
+    expect(printed(report)).toContain(
+      'may still have guest access here (run "admin disable" to disable an account): ida.',
+    );
     expect(linkedPeople(report)).toEqual(['hal']);
   }
 });
@@ -147,10 +154,12 @@ it('an unclaimed account follows a later export, unless an admin has created, en
   const trial = await move(chat, newer, { dryRun: true });
   expect(await standings()).toEqual([]);
   for (const report of [trial, await move(chat, newer)]) {
-    expect(printed(report)).toContain('(admin enable, admin reset): gus.');
-    expect(printed(report)).toContain('full members (admin role): hal.');
-    expect(printed(report)).toContain('active here (admin disable): jon, lea.');
-    expect(printed(report)).toContain('members here (admin role): kim.');
+    expect(printed(report)).toContain('run "admin enable", then "admin reset"): gus.');
+    expect(printed(report)).toContain('full members (run "admin role" to change a role): hal.');
+    expect(printed(report)).toContain('active here (run "admin disable" to disable an account): jon, lea.');
+    expect(printed(report)).toContain(
+      'external users in the export (run "admin role" to change a role): kim.',
+    );
   }
   expect(await standings()).toEqual(['gus disabled member', 'hal active guest']);
   await move(chat, await mattermost(user('gus', []), user('hal', [])));

@@ -61,7 +61,9 @@ it.each(['ann', 'ann-mattermost'])(
       for (const dryRun of [true, false]) {
         const report = await move(chat, path, { dryRun });
         expect(total(report, 'messages', 'added')).toBe(3);
-        expect(printed(report)).toContain(`still in their accounts here: ${name} as ${username}.`);
+        expect(printed(report)).toContain(
+          `since the last import, and matched to their existing accounts: ${name} as ${username}.`,
+        );
       }
     }
     await move(chat, await exportWith('ann', 5));

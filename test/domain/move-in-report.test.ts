@@ -66,13 +66,15 @@ it('a first import has nothing that is there already, and names each conversatio
     const text = printed(await move(chat, path, { dryRun }));
     expect(text).toMatch(/\nconversations +7 +2 +0 +5\n/);
     expect(
-      [...text.matchAll(/ {2}(.*) \(.*\n +the conversation: ([^,\n]*)/g)].map((one) => one.slice(1)),
+      [...text.matchAll(/ {2}(.*) \(.*\n +entire conversation skipped: ([^,\n]*)/g)].map((one) =>
+        one.slice(1),
+      ),
     ).toEqual([
       ['#empty', 'it has no members'],
       ['FC:F01:Notes', 'comments on a canvas or a list'],
       ['bridge', 'the export does not list it'],
-      ['ida', 'a direct conversation without a message to import'],
-      ['ida, kim', 'a direct conversation without a message to import'],
+      ['ida', 'it is a direct message with no messages to import'],
+      ['ida, kim', 'it is a direct message with no messages to import'],
     ]);
   }
 });
@@ -85,7 +87,7 @@ it('names an attachment that is damaged in the zip file, and takes it from a sou
   const zip = zipBytes(files);
   zip.writeUInt8(zip.readUInt8(5_000) ^ 1, 5_000);
   const report = await move(chat, join(await folderOf({ 'export.zip': zip }), 'export.zip'));
-  expect(printed(report)).toMatch(/1 file: not readable\n +__uploads\/F1\/chart.bin/);
+  expect(printed(report)).toMatch(/1 file: could not be read\n +__uploads\/F1\/chart.bin/);
 
   await move(chat, await zipOf(files));
   const ida = await claim(chat, 'ida');

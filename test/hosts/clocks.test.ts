@@ -35,7 +35,9 @@ describeOnBed('a wrong clock (G13)', () => {
       expect(Math.abs(Date.parse(date ?? '') - Date.now())).toBeLessThan(600_000);
     await expect
       .poll(async () => statusOn(right), slowly)
-      .toContain("The clock of node2 is off by +365 d, so it uses the majority's time");
+      .toContain(
+        'The clock on node2 is off by +365 d, so the node is using the time that most nodes agree on',
+      );
     expect(await metricOf(wrong, 'holdfast_clock_offset_seconds')).toBeCloseTo(year / 1_000, -2);
     await expect.poll(() => wrong.log, slowly).toContain('The clock on node2 is more than a day ahead');
 
@@ -73,9 +75,9 @@ describeOnBed('a wrong clock (G13)', () => {
       expect(await firstSession()).toBe('Unauthenticated SESSION_EXPIRED');
     }
     await expect.poll(() => server.log, slowly).toContain('admin confirm-date');
-    expect(await holdfast('status')).toContain('has jumped by +365 d');
+    expect(await holdfast('status')).toContain('jumped by +365 d');
     await expect(confirm(Date.now())).rejects.toThrow("This date doesn't match the server's clock");
-    expect(await confirm(Date.now() + year)).toContain('will be deleted');
+    expect(await confirm(Date.now() + year)).toContain('will now be deleted');
     expect(await firstSession()).toBe('Unauthenticated SESSION_ENDED');
     await expect.poll(() => server.log, slowly).toContain('CLOCK_JUMPED is resolved');
     await server.stop();

@@ -29,10 +29,9 @@ describeOnBed('holdfast doctor', () => {
     await bed.addName('chat.example.org', [second.host, await bed.addHost('gone')]);
     third.overrides = { retention: { max_messages: 5 } };
     await cluster.start();
-    // The piped status keeps its released wording.
     await expect
       .poll(async () => statusOn(first), slowly)
-      .toContain('The setting retention.max_messages of node3 differs from that of node1, node2.');
+      .toContain('The retention.max_messages setting on node3 is different from the one on node1, node2.');
     const differs = 'These settings on node3 differ from other nodes: retention.max_messages.';
     await expect
       .poll(async () => (await doctorOn(first, 'url', 'ports', 'settings')).sort(), slowly)

@@ -128,7 +128,8 @@ async function expectRebuilt(team: Team, first: Host, others: readonly Host[]) {
   await expect
     .poll(async () => site.shell(first, 'holdfast status'), patiently)
     .toSatisfy(
-      (status: string) => status.includes('now 2 more may') && !/Under-replicated|still c/.test(status),
+      (status: string) =>
+        status.includes('can survive 2 node failures') && !/Under-replicated|still c/.test(status),
     );
   await awaitCertificate(site, others);
   await first.destroy();

@@ -64,7 +64,7 @@ describeOnBed('nodes that serve clients on localhost only', () => {
     await expect
       .poll(async () => statusOn(third), slowly)
       .toMatch(
-        /node3 cannot reach node1 at node1\.example:8888 \(timed out\).*node3 has no copy of 1 file and 1 pack/s,
+        /node3 can't reach node1 at node1\.example:8888 \(timed out\).*node3 is missing its copy of 1 file and 1 pack/s,
       );
     await expect
       .poll(() => third.log, slowly)
@@ -72,7 +72,7 @@ describeOnBed('nodes that serve clients on localhost only', () => {
 
     for (const { host } of [first, second]) await bed.heal(third.host, host, 8888);
     await expect.poll(async () => (await piecesOn(third)).length, slowly).toBeGreaterThanOrEqual(2);
-    await expect.poll(async () => statusOn(third), slowly).not.toMatch(/cannot reach|Under-replicated/);
+    await expect.poll(async () => statusOn(third), slowly).not.toMatch(/can(not|'t) reach|Under-replicated/);
   });
 
   it('open `peer_port` if it is set', async () => {

@@ -87,7 +87,7 @@ describeOnBed('nodes in three sites', () => {
 
     await expect
       .poll(async () => statusOn(paris), slowly)
-      .toMatch(/any one site is survived\.\n.*from node1 +– +\d+ +\d+\n/s);
+      .toMatch(/can survive the loss of any one site\.\n.*from node1 +– +\d+ +\d+\n/s);
     await expect
       .poll(async () => metricOf(paris, 'holdfast_peer_round_trip_seconds{peer="node3"}'), slowly)
       .toBeGreaterThanOrEqual(0.02);
@@ -96,7 +96,9 @@ describeOnBed('nodes in three sites', () => {
     await oslo.kill();
     await expect
       .poll(async () => statusOn(paris), slowly)
-      .toMatch(/Site oslo: node3\n.*site berlin or paris would stop the service\. Bring back node3\./s);
+      .toMatch(
+        /Site oslo: node3\n.*site berlin or paris would stop the cluster\. Bring node3 back online\./s,
+      );
     await expect.poll(async () => metricOf(paris, 'holdfast_sites_critical_now'), slowly).toBe(2);
     expect(await metricOf(paris, 'holdfast_sites_critical')).toBe(0);
   }, 400_000);

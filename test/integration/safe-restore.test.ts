@@ -151,7 +151,7 @@ itLong(
     await node.start();
     expect(await old.readTexts(node.address)).toEqual(['hello']);
     await node.kill();
-    expect(succeeded(await node.command('restore', old.file, node.configPath))).toContain('restored before');
+    expect(succeeded(await node.command('restore', old.file, node.configPath))).toContain('already restored');
 
     const whileStarting = await restoreData({
       ...{ configPath: node.configPath, nodeId: undefined, env: {}, withoutSessions: false },

@@ -140,7 +140,7 @@ itLong(
     await diverged.kill();
     const said = await status(well);
     expect(said).toMatch(/^node3 .* data differs/m);
-    expect(said).toContain('The data of node3 differs from that of the other nodes');
+    expect(said).toContain('The data on node3 differs from the other nodes');
     const metrics = async () => (await fetchMetrics(well.webAddress)).text();
     await eventually('the metrics tell', async () => /^holdfast_nodes_diverged 1$/m.test(await metrics()));
     await diverged.start();

@@ -123,7 +123,7 @@ describeOnBed('the pods of the Helm chart', () => {
     await moved.expectProbe('/readyz', 503);
     await bed.addName(`chat-0.${domain}`, [moved.host]);
     await moved.expectProbe('/readyz');
-    await expect.poll(() => second.exec('status'), polling).not.toMatch(/cannot reach|down/);
+    await expect.poll(() => second.exec('status'), polling).not.toMatch(/can(not|'t) reach|down/);
 
     // The repair of a damaged volume waits for a majority. The liveness probe passes meanwhile.
     await running.stop();

@@ -44,7 +44,7 @@ it("an organisation's people sign in while nodes die, and its leavers are out wi
   // A load balancer passes the browser to a node that lives.
   const end = await fetch(`${third.webAddress}${back.pathname}${back.search}`, { headers: { cookie } });
   expect(await end.text()).toContain("You're all set.");
-  expect(await login.ended()).toMatchObject({ status: 0, out: 'You are logged in as ann.\n' });
+  expect(await login.ended()).toMatchObject({ status: 0, out: 'Signed in as ann.\n' });
 
   const ben = await slapd.person('ben');
   await slapd.person('cara');

@@ -47,7 +47,7 @@ it('a cluster with a bucket is recovered, and the old majority comes back withou
   const asked = await first.command('recover', first.configPath, '--yes');
   const allowed = await first.command('recover', first.configPath, '--allow-second-cluster');
   await Promise.all(strangers.map(async (server) => once(server.close(), 'close')));
-  expect(asked.stdout).toContain('a majority of the machines accepts connections');
+  expect(asked.stdout).toContain('most of the machines are reachable');
   expect(asked.stderr).toMatch(/second live cluster, because node2 .*, node3 .*--allow-second-cluster/);
   expect(allowed.stderr).toContain('Add --yes');
   expect(await readdir(dirname(first.folder))).toEqual(['node1']);
@@ -123,7 +123,7 @@ it('hand-written peers are recovered from the newest folder, with an unchanged f
   const asked = await other.command(...words);
   expect(asked.stderr).toContain('Add --yes');
   expect(asked.stdout).toMatch(
-    /newest survivor is node2[^]*last write[^]*gone\.txt \(8 bytes, from ann[^]*--no-sessions/,
+    /node2 has the newest data, which will be used[^]*last write[^]*gone\.txt \(8 bytes, from ann[^]*--no-sessions/,
   );
   expect(asked.stdout).not.toContain('plan.txt');
   expect(await readdir(dirname(first.dataFolder))).toEqual(['node1', 'node2']);
@@ -189,7 +189,7 @@ itLong(
     expect(plan).toMatch(
       /node1 .*: damaged \([^]*the intact data from node3 will be used. To lose less data, add --salvage/,
     );
-    expect(plan).not.toContain('would be a majority');
+    expect(plan).not.toContain('enough nodes survive to form a majority');
     expect(succeeded(await recover('--salvage', '--yes'))).toMatch(/data on node1 is damaged .*Its database/);
     await damaged.start();
     expect(await textsAt(damaged, ann)).toEqual(['early', 'late']);

@@ -84,7 +84,7 @@ it('shows a failing target to administrators only, and then a good backup', asyn
   const ann = await signUp(client, 'ann');
   await expect.poll(metrics, { timeout, interval: 250 }).toMatch(/^holdfast_backup_failures [1-9]/m);
   expect(await run('status', '--config', configPath)).toMatch(
-    /None has succeeded yet.\nThe last attempt failed .*part of the path is a file/,
+    /No backup has succeeded yet.\nThe last attempt failed .*part of the path is a file/,
   );
   expect(await run('doctor', '--config', configPath)).toMatch(/WARNING .*The last attempt failed/);
   expect((await client.cluster.getStatus({}, ann)).backupSchedule).toBeUndefined();

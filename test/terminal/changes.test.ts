@@ -101,7 +101,7 @@ itLong(
     await before.ended();
     expect(before.text).toContain('Some edits');
     const listed = await new CommandLine(ann.home, address).run(['outbox']);
-    expect(listed.out).toContain('refused (EDIT_CONFLICT)  edit: At six sharp');
+    expect(listed.out).toContain('rejected (EDIT_CONFLICT)  edit: At six sharp');
     const screen = ann.chat();
     await screen.answer(['ben', '\r'], ['ann: Cancelled', escape], ['↑↓ choose', up]);
     await screen.shows('Enter review');

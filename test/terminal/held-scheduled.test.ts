@@ -47,7 +47,7 @@ it('after a restore, each client tells of the scheduled messages that wait, and 
     'Some of your scheduled messages could not be sent',
   );
   expect((await shell.run(['scheduled'])).out).toContain(`text two (not sent: ${why}`);
-  expect((await shell.run(['reschedule', 'two', 'now'])).out).toBe('On its way: text two\n');
+  expect((await shell.run(['reschedule', 'two', 'now'])).out).toBe('Sending now: text two\n');
 
   const person = await browser.person({ hosts: ['localhost'] });
   // A new browser learns the generation from a refusal, and repeats the request.

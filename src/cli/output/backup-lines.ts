@@ -1,7 +1,6 @@
 import { printable } from '../../client/display-text/printable.js';
 import type { BackupSchedule } from '../../client/types.js';
 import { localTime } from './lines.js';
-import { terminalOr } from './terminal-or.js';
 
 export const localSnapshotsNote =
   "Daily snapshots are kept in the data folder of the server that takes them. They don't replace an off-site backup (docs/admin/scheduled-backups.md).";
@@ -11,19 +10,14 @@ export function backupScheduleLines(schedule: BackupSchedule | undefined): strin
   if (schedule.local) return [localSnapshotsNote, ...snapshotLines(schedule)].map((line) => printable(line));
   const { target, overdue, failures, runningOn, lastSuccess: good, lastFailure: bad } = schedule;
   const time = localTime(schedule.nextTime);
-  const due = overdue
-    ? terminalOr(`overdue (scheduled for ${time})`, `overdue since ${time}`)
-    : `due ${time}`;
+  const due = overdue ? `overdue (scheduled for ${time})` : `due ${time}`;
   const lines = [
     runningOn === undefined
       ? `The next backup to ${target} is ${due}.`
       : `A backup to ${target} is running${on(runningOn)}.`,
     good
-      ? terminalOr(
-          `The last successful backup was made on ${localTime(good.time)}${on(good.nodeId)}: ${good.snapshot}`,
-          `The last good one is of ${localTime(good.time)}${on(good.nodeId)}: ${good.snapshot}`,
-        )
-      : terminalOr('No backup has succeeded yet.', 'None has succeeded yet.'),
+      ? `The last successful backup was made on ${localTime(good.time)}${on(good.nodeId)}: ${good.snapshot}`
+      : 'No backup has succeeded yet.',
   ];
   if (bad)
     lines.push(

@@ -6,10 +6,9 @@ import { isEncrypted } from '../../model/content/encryption.js';
 import { textWith } from '../../model/content/fallback.js';
 import { fieldValue } from '../../platform/time/device-clock.js';
 import { pollLines } from './poll-lines.js';
-import { terminalOr } from './terminal-or.js';
 import { callHint } from '../../client/display-text/call-hint.js';
 import { filesText } from '../../client/display-text/files-text.js';
-import { eventText } from './event-text.js';
+import { groupEventText } from '../../client/display-text/group-event-text.js';
 import { printableLines } from '../../client/display-text/printable-lines.js';
 import { printable } from '../../client/display-text/printable.js';
 import type { Message, ReportedMessage, Time } from '../../client/types.js';
@@ -23,7 +22,7 @@ export function localTime(time: Time): string {
 
 export function sentLine({ seq, conversationId }: Message): string {
   if (isEncrypted(conversationId)) return `Sent encrypted message ${seq}.`;
-  return terminalOr(`Sent message ${seq}.`, `Sent, number ${seq}.`);
+  return `Sent message ${seq}.`;
 }
 
 /** `group`: its name, if the lines around are from other conversations. */
@@ -31,7 +30,7 @@ export function messageLine(message: Message, group?: string): string {
   const number = String(message.seq).padStart(5);
   const place = group === undefined ? '' : `${printable(group)} `;
   const head = `${number}  ${localTime(message.createTime)}  ${place}`;
-  if (message.event) return `${head}${printable(eventText(message, message.event))}`;
+  if (message.event) return `${head}${printable(groupEventText(message, message.event))}`;
   const sender = message.senderDeleted ? '(deleted account)' : printable(message.sender);
   const [first = '', ...rest] = message.deleted ? ['(deleted)'] : partsOf(message);
   const { content } = message;

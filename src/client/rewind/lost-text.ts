@@ -14,9 +14,9 @@ export function lostSummary(count: number): string {
 }
 
 /** What keeps a message from being sent again as it was, in English. Empty if nothing does. */
-export function lostDetails({ lacks, fileNames, refusal }: LostMessage, wording = lackTexts): string {
+export function lostDetails({ lacks, fileNames, refusal }: LostMessage): string {
   const texts = lacks.map((lack) =>
-    lack === 'files' ? `${wording.files} ${fileNames.join(', ')}` : wording[lack],
+    lack === 'files' ? `${lackTexts.files} ${fileNames.join(', ')}` : lackTexts[lack],
   );
   return [...(refusal === undefined ? [] : [refusal]), ...texts].join(' ');
 }

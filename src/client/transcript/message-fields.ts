@@ -1,11 +1,11 @@
 import { zoneOf } from '../../platform/time/time-zone.js';
 import { offsetText } from '../../platform/time/zoned-text.js';
 import { buttonText } from '../display-text/button-text.js';
+import { groupEventText } from '../display-text/group-event-text.js';
 import { messageStateText } from '../display-text/message-state-text.js';
 import { pollState } from '../display-text/poll-state.js';
 import type { Message, MessageVersion, Time } from '../types.js';
 import type { Field } from './formats.js';
-import { defaultWording } from './wording.js';
 
 export type TimeText = (time: Time) => string;
 
@@ -23,7 +23,6 @@ export function* messageFields(
   message: Message,
   versions: readonly MessageVersion[],
   at: TimeText,
-  wording = defaultWording,
 ): Generator<Field> {
   const { threadSeq, replyTo, title, forwardedFrom, event, content, editTime } = message;
   if (threadSeq) yield { label: `In the thread of message ${threadSeq}` };
@@ -35,7 +34,7 @@ export function* messageFields(
   if (title) yield { label: 'Thread title:', value: title };
   if (forwardedFrom !== undefined)
     yield { label: 'Forwarded from', value: forwardedFrom || '(deleted account)' };
-  if (event) yield { label: 'Event:', value: wording.event(message, event) };
+  if (event) yield { label: 'Event:', value: groupEventText(message, event) };
   else if (content?.type === 'poll') {
     yield { label: `Question (${pollState(content)}):`, value: content.question };
     for (const { text, votes } of content.options) yield { label: `${votes} voted for`, value: text };

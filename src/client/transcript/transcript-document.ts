@@ -11,7 +11,7 @@ import type { TranscriptRequest } from './transcript.js';
  */
 export async function* transcriptDocument(
   client: ChatClient,
-  request: Omit<TranscriptRequest, 'wording'>,
+  request: TranscriptRequest,
   { signal = new AbortController().signal }: { readonly signal?: AbortSignal } = {},
 ): AsyncGenerator<string> {
   const { timeZone = new Intl.DateTimeFormat().resolvedOptions().timeZone } = request;

@@ -1,5 +1,6 @@
 import type { ChatClient } from '../chat-client.js';
 import { ClientError } from '../client-error.js';
+import { senderText } from '../display-text/people-text.js';
 import { UrgentClient } from '../rpc/urgent-client.js';
 import type { UrgentTarget } from '../rpc/urgent-client.js';
 import type { Message, Target } from '../types.js';
@@ -10,8 +11,6 @@ import { messagesIn } from './period.js';
 import type { Period } from './period.js';
 import { timelineFields, urgentFields } from './urgent-fields.js';
 import { patience, withinRate } from './within-rate.js';
-import { defaultWording } from './wording.js';
-import type { TranscriptWording } from './wording.js';
 
 export type TranscriptRequest = Period & {
   readonly target: Target;
@@ -20,7 +19,6 @@ export type TranscriptRequest = Period & {
   readonly reader: string;
   /** An IANA name. By default the zone of this machine. */
   readonly timeZone?: string;
-  readonly wording?: TranscriptWording | undefined;
 };
 
 /**
@@ -35,7 +33,6 @@ export async function* transcript(
 ): AsyncGenerator<string> {
   const { clock, rewinds } = client;
   const { since, until, timeZone = new Intl.DateTimeFormat().resolvedOptions().timeZone } = request;
-  const wording = request.wording ?? defaultWording;
   const [writer, at, options] = [writers[request.format], timeTextIn(timeZone), { signal, patience }];
   const read = <T>(call: () => Promise<T>) => withinRate(call, clock, signal);
   const {
@@ -64,15 +61,15 @@ export async function* transcript(
     try {
       const versions =
         editTime === undefined || deleted ? [] : await read(() => client.changes.listVersions(name, options));
-      fields.push(...messageFields(message, versions, at, wording));
+      fields.push(...messageFields(message, versions, at));
       if (content?.type === 'urgent') fields.push(...(await urgencyOf(name)));
     } catch (error) {
       if (!(error instanceof ClientError && error.final)) throw error;
       const [now] = await read(() => client.changes.get({ conversationId, seqs: [seq] }, options));
       if (now && !now.deleted) throw error;
-      fields.push({ label: wording.deletedMeanwhile });
+      fields.push({ label: 'This message was deleted while the transcript was being created.' });
     }
-    const heading = { label: `${seq} · ${at(createTime)} ·`, value: wording.sender(message) };
+    const heading = { label: `${seq} · ${at(createTime)} ·`, value: senderText(message) };
     return writer.entry({
       heading,
       fields,
@@ -86,7 +83,7 @@ export async function* transcript(
     fields: [
       { label: `From ${at(since)} until ${at(until)}, time zone`, value: timeZone },
       { label: `As visible on ${at(clock.time())} to`, value: request.reader },
-      { label: wording.completeness },
+      { label: 'A complete transcript ends with a count of its messages.' },
     ],
   });
   const messages = messagesIn(
@@ -103,7 +100,10 @@ export async function* transcript(
     if (threadSeq && threadSeq < firstSeq && !olderRoots.has(threadSeq)) {
       olderRoots.add(threadSeq);
       const [root] = await read(() => client.changes.get({ conversationId, seqs: [threadSeq] }, options));
-      if (root) yield await entryOf(root, [{ label: wording.olderRoot }]);
+      if (root)
+        yield await entryOf(root, [
+          { label: 'This message is from before the period. Its thread continues below.' },
+        ]);
     }
     yield await entryOf(message);
     count += 1;

@@ -9,7 +9,7 @@ import { CertificateFolder, authorityDays } from '../certs/certificate-folder.js
 import type { MemberStatus } from '../etcd-supervisor/member-status.js';
 import { PlanError, certificatesOf, configOf, raftCertificatesOf, webAddressOf } from './cluster-plan.js';
 import type { ClusterPlan, NodePlan } from './cluster-plan.js';
-import { countFaults, faultsLine, pipedFaultsLine, renderPage } from './cluster-table.js';
+import { countFaults, faultsLine, renderPage } from './cluster-table.js';
 import type { NodeRow } from './cluster-table.js';
 import { NodeProcess } from './node-process.js';
 import { NodeView } from './node-view.js';
@@ -104,7 +104,7 @@ export class ClusterLauncher {
     const link = this.offered ? undefined : this.processes.get(this.plan.nodes[0]?.id ?? '')?.ownerLink;
     if (link === undefined) return;
     this.offered = true;
-    const line = ownerLinkText(link, this.output.isTTY);
+    const line = ownerLinkText(link);
     if (this.drawn) screen.persist(line);
     else this.tell(line, { owner_link: link });
   }
@@ -168,7 +168,7 @@ export class ClusterLauncher {
       this.tell(`${node.id} ${state}, gRPC ${server}, web ${web}${why}`, fields);
     }
     const { now, max, majority } = countFaults(rows);
-    const faults = (this.output.isTTY ? faultsLine : pipedFaultsLine)({ now, max, majority });
+    const faults = faultsLine({ now, max, majority });
     if (this.shown.get('') === faults) return;
     this.shown.set('', faults);
     const fields = { majority, faults_tolerated_now: now, faults_tolerated_max: max };

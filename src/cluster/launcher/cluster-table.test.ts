@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { planCluster } from './cluster-plan.js';
-import { countFaults, faultsLine, pipedFaultsLine, renderPage, renderTable } from './cluster-table.js';
+import { countFaults, faultsLine, renderPage, renderTable } from './cluster-table.js';
 
 const { nodes } = planCluster({ nodes: 5, startPort: 8_888, data: 'x' });
 const rows = (healthy: number) =>
@@ -19,15 +19,6 @@ it.each([
   [2, 'Too many nodes are down. The cluster needs a majority for reads and writes.'],
 ])('tells what may fail with %d of five up', (healthy, expected) => {
   expect(faultsLine(countFaults(rows(healthy)))).toBe(expected);
-});
-
-it.each([
-  [5, 'Any 2 nodes may fail when all are up; now 2 more may.'],
-  [4, 'Any 2 nodes may fail when all are up; now 1 more may.'],
-  [3, 'Any 2 nodes may fail when all are up; now no more may.'],
-  [2, 'No majority is up: nothing can be written or read until one is.'],
-])('keeps the released line for scripts with %d of five up', (healthy, expected) => {
-  expect(pipedFaultsLine(countFaults(rows(healthy)))).toBe(expected);
 });
 
 it('says that three nodes bear one fault, and one node none', () => {

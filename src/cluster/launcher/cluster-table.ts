@@ -31,12 +31,6 @@ export function faultsLine({ now, max, majority }: Faults): string {
   return `The cluster can survive ${now} more ${failures} (${max} when all nodes are up).`;
 }
 
-/** Scripts wait for this line, so it keeps its released wording. */
-export function pipedFaultsLine({ now, max, majority }: Faults): string {
-  if (!majority) return 'No majority is up: nothing can be written or read until one is.';
-  return `Any ${max} ${max === 1 ? 'node' : 'nodes'} may fail when all are up; now ${now === 0 ? 'no' : now} more may.`;
-}
-
 /**
  * The text for a terminal. It always has the same number of lines, because `log-update` would otherwise lose
  * the last one. `ca`: the authority that clients need.

@@ -19,7 +19,6 @@ import { writeAccountFile } from '../../files/account-export.js';
 import { AccountFiles } from '../../files/account-files.js';
 import { accountJson, profileDetailsJson } from '../../json/chat-json.js';
 import { localTime, table } from '../../output/lines.js';
-import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 import { confirm } from '../../session/confirmation.js';
 import type { CliSession } from '../../session/session.js';
@@ -111,10 +110,7 @@ export function addAccountCommands(program: Command): void {
           async (password) => session.signUp(username, password, invitation),
         );
         session.output.print(
-          terminalOr(
-            `Welcome, ${printable(created.username)}. You are signed in.`,
-            `Welcome, ${printable(created.username)}. You are logged in.`,
-          ),
+          `Welcome, ${printable(created.username)}. You are signed in.`,
           accountJson(created),
         );
       }),
@@ -234,9 +230,9 @@ can require read receipts from all members, and tells you if it does.`,
         const isChanged = hide.length + show.length > 0;
         const privacy = await (isChanged ? client.people.setPrivacy(change) : client.people.getPrivacy());
         const rows = [
-          [terminalOr('online status', 'that you are online'), privacy.hidePresence],
-          [terminalOr('typing indicator', 'that you are typing'), privacy.hideTyping],
-          [terminalOr('read receipts', 'what you have read'), privacy.hideReading],
+          ['online status', privacy.hidePresence],
+          ['typing indicator', privacy.hideTyping],
+          ['read receipts', privacy.hideReading],
         ].map(([what, isHidden]) => [String(what), isHidden ? 'hidden' : 'shown']);
         session.output.print(table(rows), {
           hide_presence: privacy.hidePresence,
@@ -260,15 +256,7 @@ can require read receipts from all members, and tells you if it does.`,
         await session.passwords.readNew('New password (8 characters or more): ', async (newPassword) =>
           client.changePassword({ oldPassword, newPassword }),
         );
-        session.output.print(
-          terminalOr(
-            'Password changed. All your other devices are signed out.',
-            'Your password is changed; all your other devices are logged out.',
-          ),
-          {
-            changed: true,
-          },
-        );
+        session.output.print('Password changed. All your other devices are signed out.', { changed: true });
       }),
     );
 
@@ -288,10 +276,7 @@ can require read receipts from all members, and tells you if it does.`,
         const username = name ?? saved.username;
         const password = await session.passwords.read('Directory password: ');
         await client.connectDirectory({ username, password });
-        session.output.print(
-          terminalOr('Your account is now linked to the directory.', 'Your account is connected.'),
-          { connected: username },
-        );
+        session.output.print('Your account is now linked to the directory.', { connected: username });
       }),
     );
 
@@ -306,10 +291,7 @@ can require read receipts from all members, and tells you if it does.`,
         await session.followLink(link);
         const account = await session.resetPassword(link);
         session.output.print(
-          terminalOr(
-            `Password changed. You are signed in as ${printable(account.username)}, and all your other devices are signed out.`,
-            `Your password is changed. You are logged in as ${printable(account.username)}; all your other devices are logged out.`,
-          ),
+          `Password changed. You are signed in as ${printable(account.username)}, and all your other devices are signed out.`,
           accountJson(account),
         );
       }),
@@ -368,10 +350,7 @@ coming from a deleted account.
           await client.deleteAccount('');
         }
         await session.forget(saved);
-        session.output.print(
-          terminalOr(`Deleted the account ${saved.username}.`, `The account ${saved.username} is deleted.`),
-          { deleted: saved.username },
-        );
+        session.output.print(`Deleted the account ${saved.username}.`, { deleted: saved.username });
       }),
     );
 }

@@ -4,7 +4,6 @@ import { BlockClient } from '../../../client/rpc/block-client.js';
 import { collect } from '../../arguments/pages.js';
 import { iso } from '../../json/iso-time.js';
 import { localTime, table } from '../../output/lines.js';
-import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 
 export function addBlockCommands(program: Command): void {
@@ -24,10 +23,7 @@ ${examples('holdfast block ben')}`,
         const { client } = await session.loggedIn();
         await BlockClient.of(client).block(username);
         const name = printable(username);
-        session.output.print(
-          terminalOr(`Blocked ${name}. They won't be told.`, `${name} is blocked, and is not told.`),
-          { username, blocked: true },
-        );
+        session.output.print(`Blocked ${name}. They won't be told.`, { username, blocked: true });
         session.output.note(`To undo: ${session.output.commandLine(`unblock ${name}`)}`);
       }),
     );
@@ -41,10 +37,7 @@ ${examples('holdfast block ben')}`,
       act(async (session, [username = '']) => {
         const { client } = await session.loggedIn();
         await BlockClient.of(client).unblock(username);
-        session.output.print(
-          terminalOr(`Unblocked ${printable(username)}.`, `${printable(username)} can reach you again.`),
-          { username, blocked: false },
-        );
+        session.output.print(`Unblocked ${printable(username)}.`, { username, blocked: false });
       }),
     );
 

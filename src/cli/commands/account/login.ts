@@ -13,7 +13,6 @@ import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { sessionJson } from '../../json/chat-json.js';
 import { localTime } from '../../output/lines.js';
 import { howToBe } from '../../output/output.js';
-import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 import { canAsk, confirm as askToConfirm } from '../../session/confirmation.js';
 import type { CliSession } from '../../session/session.js';
@@ -91,16 +90,10 @@ export function addSessionCommands(program: Command): void {
           provider === undefined
             ? await session.logIn(username)
             : await session.logInWith(provider, username, (code) => showCode(session, code, browser));
-        session.output.print(
-          terminalOr(
-            `Signed in as ${printable(account.username)}.`,
-            `You are logged in as ${printable(account.username)}.`,
-          ),
-          {
-            username: account.username,
-            id: account.id,
-          },
-        );
+        session.output.print(`Signed in as ${printable(account.username)}.`, {
+          username: account.username,
+          id: account.id,
+        });
         await tellSecurity(session);
       }),
     );
@@ -124,13 +117,7 @@ export function addSessionCommands(program: Command): void {
             'You are signed out on this device, but the session could not be ended on the server.',
           );
         await session.logOut(saved);
-        session.output.print(
-          terminalOr(
-            `Signed out ${printable(saved.username)}.`,
-            `${printable(saved.username)} is logged out.`,
-          ),
-          { username: saved.username },
-        );
+        session.output.print(`Signed out ${printable(saved.username)}.`, { username: saved.username });
       }),
     );
 
@@ -186,17 +173,13 @@ function addDevicesCommand(command: Command): void {
           throw new CliError(exitStatus.usage, '--rename needs an ID and a name: devices --rename ID NAME');
         if (revoke !== undefined) {
           await client.revokeSession(revoke);
-          output.print(terminalOr('Signed out the device.', 'The device is logged out.'), {
-            revoked: revoke,
-          });
+          output.print('Signed out the device.', { revoked: revoke });
           return;
         }
         if (revokeOthers) {
           const tokens = (await client.listSessions()).filter((one) => one.onCallToken);
           await client.revokeOtherSessions();
-          output.print(terminalOr('Signed out all other devices.', 'All other devices are logged out.'), {
-            revoked: 'others',
-          });
+          output.print('Signed out all other devices.', { revoked: 'others' });
           for (const { deviceName } of tokens)
             output.note(
               `The on-call token "${printable(deviceName)}" was revoked too. To replace it, run: ${output.commandLine('oncall token create NAME')}`,
@@ -237,6 +220,6 @@ function lineOf(one: Session): string {
   const { id, createTime, useTime, deviceName, address = '', current, isNew = false } = one;
   const parts = [clientText(one), address, `last used ${localTime(useTime).slice(0, 10)}`];
   const about = parts.filter((part) => part !== '' && part !== deviceName).join(', ');
-  const mark = current ? terminalOr('  (this device)', '  (this one)') : isNew ? '  (new device)' : '';
+  const mark = current ? '  (this device)' : isNew ? '  (new device)' : '';
   return `${printable(id)}  since ${localTime(createTime)}  ${printable(deviceName)}${mark}  ${printable(about)}`;
 }

@@ -4,7 +4,6 @@ import { SecurityClient } from '../../../client/rpc/security-client.js';
 import type { Security } from '../../../client/rpc/security-client.js';
 import { iso } from '../../json/iso-time.js';
 import { localTime, table } from '../../output/lines.js';
-import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 
 /** Adds the commands for second factors to `account`. */
@@ -41,13 +40,7 @@ export function addSecurityCommands(account: Command): void {
         const calls = SecurityClient.of(client);
         if (remove) {
           await calls.removeCodes();
-          session.output.print(
-            terminalOr(
-              'Removed the authenticator app.',
-              'Logging in no longer asks for codes from your phone.',
-            ),
-            { codes: false },
-          );
+          session.output.print('Removed the authenticator app.', { codes: false });
           return;
         }
         const { showCodeSetup, showRecoveryCodes } = await import('../../session/second-factor.js');
@@ -80,10 +73,7 @@ function isOn({ codesTime, passkeys }: Security): boolean {
 
 function rowsOf({ codesTime, passkeys, recoveryCodes }: Security): readonly (readonly string[])[] {
   return [
-    [
-      terminalOr('authenticator app', 'codes from an app'),
-      codesTime === undefined ? 'off' : `on since ${localTime(codesTime)}`,
-    ],
+    ['authenticator app', codesTime === undefined ? 'off' : `on since ${localTime(codesTime)}`],
     ...passkeys.map(({ name, domain }) => ['passkey', `${printable(name)}, for ${printable(domain)}`]),
     ['recovery codes', `${recoveryCodes} left`],
   ];

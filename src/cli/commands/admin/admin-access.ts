@@ -9,7 +9,6 @@ import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { serviceInvitationJson, serviceSettingsJson } from '../../json/admin-json.js';
 import { iso } from '../../json/iso-time.js';
 import { localTime, table } from '../../output/lines.js';
-import { terminalOr } from '../../output/terminal-or.js';
 import { administrate, commandsOf } from '../../session/admin-session.js';
 import { serviceRoles } from '../import/service-roles.js';
 import { groupReference } from './admin-setup.js';
@@ -20,28 +19,16 @@ const margin = 60_000;
 const shownId = 8;
 
 const meanings: Readonly<Record<ServiceSettings['registration'], string>> = {
-  open: terminalOr(
-    'Anyone who can reach a server can create an account',
-    'Everybody who reaches a server can create an account',
-  ),
+  open: 'Anyone who can reach a server can create an account',
   local: "People need an invitation to create an account, except on the server's own machine",
   invited: 'Only people with an invitation can create an account',
-  closed: terminalOr('Only admins can create accounts', 'Only administrators can create accounts'),
+  closed: 'Only admins can create accounts',
 };
 
 const factorRules: Readonly<Record<ServiceSettings['secondFactor'], string>> = {
-  optional: terminalOr(
-    'Two-factor authentication is optional.',
-    'Everybody can choose whether to use a second factor.',
-  ),
-  administrators: terminalOr(
-    'Owners and admins must use two-factor authentication.',
-    'Owners and administrators need a second factor to log in.',
-  ),
-  everybody: terminalOr(
-    'Everyone must use two-factor authentication.',
-    'Everybody needs a second factor to log in.',
-  ),
+  optional: 'Two-factor authentication is optional.',
+  administrators: 'Owners and admins must use two-factor authentication.',
+  everybody: 'Everyone must use two-factor authentication.',
 };
 
 /** The command that creates accounts nevertheless. */
@@ -99,10 +86,7 @@ export function addAccessCommands(admin: Command): void {
         const way = ways[settings.registration];
         const lines = [
           `${meanings[settings.registration]}${way === undefined ? '.' : `: ${session.output.commandLine(way)}`}`,
-          terminalOr(
-            `An invitation lasts up to ${settings.invitationDays === 1 ? '1 day' : `${settings.invitationDays} days`} and can be used by ${settings.invitationUses === 1 ? 'one person' : uses}.`,
-            `Invitations are valid for ${settings.invitationDays} days at most, for ${uses}.`,
-          ),
+          `An invitation lasts up to ${settings.invitationDays === 1 ? '1 day' : `${settings.invitationDays} days`} and can be used by ${settings.invitationUses === 1 ? 'one person' : uses}.`,
           `The audit log is kept for ${settings.logDays} days.`,
         ];
         session.output.print(lines.join('\n'), serviceSettingsJson(settings));
@@ -189,10 +173,7 @@ export function addAccessCommands(admin: Command): void {
         const ended = which === 'all' ? known : [find(known, which)];
         for (const { id } of ended) {
           await calls.revokeInvitation(id);
-          const line = terminalOr(
-            `Revoked the invitation ${printable(id.slice(0, shownId))}.`,
-            `The invitation ${printable(id.slice(0, shownId))} has ended.`,
-          );
+          const line = `Revoked the invitation ${printable(id.slice(0, shownId))}.`;
           session.output.print(line, { revoked: id });
         }
         if (ended.length === 0) session.output.note('There are no active invitations.');

@@ -6,7 +6,6 @@ import { partOf, withListOptions } from '../../arguments/list-options.js';
 import type { ListOptions } from '../../arguments/list-options.js';
 import { eachOf } from '../../arguments/pages.js';
 import { localTime } from '../../output/lines.js';
-import { terminalOr } from '../../output/terminal-or.js';
 import { administrate, commandsOf } from '../../session/admin-session.js';
 
 type AuditOptions = ListOptions & { readonly signIns: boolean };
@@ -45,10 +44,7 @@ export function addAuditCommand(admin: Command): void {
 function line(entry: AuditEntry): string {
   const { time, by, actor, address, action, subject } = entry;
   const { before, after, often } = auditWords(entry);
-  const who =
-    by === 'operator'
-      ? `${actor || 'somebody'} (on the server)`
-      : actor || terminalOr('(not signed in)', '(not logged in)');
+  const who = by === 'operator' ? `${actor || 'somebody'} (on the server)` : actor || '(not signed in)';
   const change = [before, after]
     .filter(Boolean)
     .join(/^(message|report|bot)\./.test(action) ? ' in ' : ' → ');

@@ -6,7 +6,6 @@ import { backupScheduleJson } from '../../json/backup-json.js';
 import { iso } from '../../json/iso-time.js';
 import { backupScheduleLines } from '../../output/backup-lines.js';
 import { localTime } from '../../output/lines.js';
-import { terminalOr } from '../../output/terminal-or.js';
 import { administrate, commandsOf } from '../../session/admin-session.js';
 
 /** Adds `last-backup` to `admin`. */
@@ -24,11 +23,8 @@ export function addLastBackupCommand(admin: Command): void {
       const age = due && (!schedule || schedule.local) ? `, more than ${oldBackupDays} days ago` : '';
       const known =
         time === undefined
-          ? terminalOr('No backup has been recorded.', 'No backup is known.')
-          : terminalOr(
-              `The last backup was made on ${localTime(time)}${age}.`,
-              `The last backup is of ${localTime(time)}${age}.`,
-            );
+          ? 'No backup has been recorded.'
+          : `The last backup was made on ${localTime(time)}${age}.`;
       session.output.print([known, ...backupScheduleLines(schedule)].join('\n'), {
         backup_time: time === undefined ? null : iso(time),
         due,

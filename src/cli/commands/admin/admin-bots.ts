@@ -4,7 +4,6 @@ import { printable } from '../../../client/display-text/printable.js';
 import { BotAdminClient } from '../../../client/rpc/bot-admin-client.js';
 import { iso } from '../../json/iso-time.js';
 import { localTime } from '../../output/lines.js';
-import { terminalOr } from '../../output/terminal-or.js';
 import { administrate, commandsOf } from '../../session/admin-session.js';
 import { confirm } from '../../session/confirmation.js';
 
@@ -15,12 +14,9 @@ export function addBotAdminCommands(admin: Command): void {
     administrate(async ({ client, session: { output } }) => {
       const bots = await BotAdminClient.of(client).list();
       for (const { username, maker, groups, useTime, credentials } of bots) {
-        const use =
-          useTime === null
-            ? terminalOr('no recorded use', 'no use known')
-            : `last used ${localTime(useTime)}`;
+        const use = useTime === null ? 'no recorded use' : `last used ${localTime(useTime)}`;
         const head = printable(
-          `${username}  ${makerText(maker)}  ${use}  in ${groups.join(', ') || terminalOr('no channel', 'no group')}`,
+          `${username}  ${makerText(maker)}  ${use}  in ${groups.join(', ') || 'no channel'}`,
         );
         output.print([head, ...credentials.map(credentialLine)].join('\n'), {
           username,
@@ -50,18 +46,12 @@ export function addBotAdminCommands(admin: Command): void {
             id ? { accountId: person } : { username: person },
           );
           const lines = [
-            terminalOr(
-              `Tokens and outgoing webhooks revoked: ${revoked.length}`,
-              `Tokens and hooks ended: ${revoked.length}`,
-            ),
+            `Tokens and outgoing webhooks revoked: ${revoked.length}`,
             ...revoked.map(credentialLine),
           ];
           if (unknown.length > 0)
             lines.push(
-              terminalOr(
-                'These were not revoked, because their creator is unknown:',
-                'These still work, because their maker is unknown:',
-              ),
+              'These were not revoked, because their creator is unknown:',
               ...unknown.map(credentialLine),
             );
           session.output.print(lines.join('\n'), {
@@ -75,20 +65,12 @@ export function addBotAdminCommands(admin: Command): void {
 
 function makerText(maker: BotMaker | undefined): string {
   return maker
-    ? terminalOr(
-        `created by ${maker.username || `the deleted account ${maker.accountId}`}`,
-        `made by ${maker.username || `the deleted account ${maker.accountId}`}`,
-      )
-    : terminalOr('creator unknown', 'maker unknown');
+    ? `created by ${maker.username || `the deleted account ${maker.accountId}`}`
+    : 'creator unknown';
 }
 
 function credentialLine({ bot, isHook, name, maker, creatorGone }: BotCredential): string {
-  const line = printable(
-    terminalOr(
-      `  ${bot}: ${isHook ? 'webhook to' : 'token'} ${name}, ${makerText(maker)}`,
-      `  ${isHook ? 'hook to' : 'token'} ${name} of ${bot}, ${makerText(maker)}`,
-    ),
-  );
+  const line = printable(`  ${bot}: ${isHook ? 'webhook to' : 'token'} ${name}, ${makerText(maker)}`);
   return creatorGone ? `${line} (can't read, because its creator no longer has access)` : line;
 }
 

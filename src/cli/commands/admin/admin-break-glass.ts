@@ -2,7 +2,6 @@ import type { Command } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
 import { BreakGlassClient, readinessOf } from '../../../client/rpc/break-glass-client.js';
 import { table } from '../../output/lines.js';
-import { terminalOr } from '../../output/terminal-or.js';
 import { administrate, commandsOf } from '../../session/admin-session.js';
 
 type Options = { readonly add?: readonly string[]; readonly remove?: readonly string[] };
@@ -11,10 +10,8 @@ const readinessTexts = {
   ready: 'ready',
   untested: 'passkey not tested',
   noPasskey: 'no passkey',
-  ineligible: terminalOr(
+  ineligible:
     'not eligible: the account is disabled, not linked to an identity provider, or rejected by its provider',
-    'disabled, refused or not linked to a provider',
-  ),
 } as const;
 
 /** Adds `break-glass` to `admin`. */
@@ -37,19 +34,14 @@ export function addBreakGlassCommand(admin: Command): void {
         for (const username of add) await calls.set(username, true);
         const { people } = await calls.list();
         const rows = people.map((one) => [printable(one.username), readinessTexts[readinessOf(one)]]);
-        session.output.print(
-          rows.length > 0
-            ? table(rows)
-            : terminalOr('No one has emergency access.', 'Nobody has break-glass access.'),
-          {
-            people: people.map(({ username, hasPasskey, passkeyTested, eligible }) => ({
-              username,
-              has_passkey: hasPasskey,
-              passkey_tested: passkeyTested,
-              eligible,
-            })),
-          },
-        );
+        session.output.print(rows.length > 0 ? table(rows) : 'No one has emergency access.', {
+          people: people.map(({ username, hasPasskey, passkeyTested, eligible }) => ({
+            username,
+            has_passkey: hasPasskey,
+            passkey_tested: passkeyTested,
+            eligible,
+          })),
+        });
       }),
     );
 }

@@ -2,7 +2,6 @@ import { InvalidArgumentError } from 'commander';
 import type { Command } from 'commander';
 import { typedDate } from '../../../client/input/typed-time.js';
 import { iso } from '../../json/iso-time.js';
-import { terminalOr } from '../../output/terminal-or.js';
 import { administrate, commandsOf } from '../../session/admin-session.js';
 
 /** Adds `confirm-date` to `admin`. The date is typed, because this machine's clock may be the wrong one. */
@@ -17,14 +16,8 @@ export function addClockCommand(admin: Command): void {
       administrate(async ({ admin: client, session }, [date = '']) => {
         const { time, confirmed } = await client.confirmDate(noonOf(date));
         const outcome = confirmed
-          ? terminalOr(
-              'Data that expired before this time will now be deleted.',
-              'What has expired by that time will be deleted.',
-            )
-          : terminalOr(
-              "Expired data won't be deleted until a majority of the nodes agree on the time.",
-              'Nothing is deleted for its age until a majority of the nodes agrees on the time.',
-            );
+          ? 'Data that expired before this time will now be deleted.'
+          : "Expired data won't be deleted until a majority of the nodes agree on the time.";
         session.output.print(`The server's time is ${iso(time)}. ${outcome}`, { time: iso(time), confirmed });
       }),
     );

@@ -5,8 +5,8 @@ it('says whether a legal hold was begun or ended, or was as wanted before', () =
   const lines = [false, true].flatMap((held) => [false, true].map((has) => holdLine('ben', held, has)));
   expect(lines).toEqual([
     'There was no legal hold on ben.',
-    'The legal hold on ben has ended.',
-    'ben was under a legal hold already, which goes on.',
-    'ben is under a legal hold: nothing is erased from now on.',
+    'Released the legal hold on ben.',
+    'ben is already under a legal hold.',
+    'Placed a legal hold on ben. None of its data will be erased.',
   ]);
 });

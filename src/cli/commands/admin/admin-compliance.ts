@@ -10,7 +10,6 @@ import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { writeAccountFile } from '../../files/account-export.js';
 import { iso } from '../../json/iso-time.js';
 import { localTime, table } from '../../output/lines.js';
-import { terminalOr } from '../../output/terminal-or.js';
 import { administrate, commandsOf } from '../../session/admin-session.js';
 
 export const anyGroup = "a channel: '#ops', '#\"Night shift\"' or id:ID";
@@ -83,14 +82,8 @@ export function addComplianceCommands(admin: Command): void {
         await calls.setRetention(await findManagedGroup(calls, name), count);
         const line =
           count === 0
-            ? terminalOr(
-                `${name} now keeps messages for as long as its owners choose. If they set no limit, the server's limit applies.`,
-                `${name} keeps messages as the server does, or as its owners choose.`,
-              )
-            : terminalOr(
-                `${name} now keeps messages for ${count === 1 ? '1 day' : `${count} days`}. Its owners can't change this.`,
-                `${name} keeps messages for ${count === 1 ? '1 day' : `${count} days`}. Its owners cannot change that.`,
-              );
+            ? `${name} now keeps messages for as long as its owners choose. If they set no limit, the server's limit applies.`
+            : `${name} now keeps messages for ${count === 1 ? '1 day' : `${count} days`}. Its owners can't change this.`;
         session.output.print(printable(line), { name, retention_days: count });
       }),
     );
@@ -100,17 +93,9 @@ export function addComplianceCommands(admin: Command): void {
 export function holdLine(name: string, held: boolean, hasChanged: boolean): string {
   if (held)
     return hasChanged
-      ? terminalOr(
-          `Placed a legal hold on ${name}. None of its data will be erased.`,
-          `${name} is under a legal hold: nothing is erased from now on.`,
-        )
-      : terminalOr(
-          `${name} is already under a legal hold.`,
-          `${name} was under a legal hold already, which goes on.`,
-        );
-  return hasChanged
-    ? terminalOr(`Released the legal hold on ${name}.`, `The legal hold on ${name} has ended.`)
-    : `There was no legal hold on ${name}.`;
+      ? `Placed a legal hold on ${name}. None of its data will be erased.`
+      : `${name} is already under a legal hold.`;
+  return hasChanged ? `Released the legal hold on ${name}.` : `There was no legal hold on ${name}.`;
 }
 
 function hasEncrypted(holds: readonly LegalHold[]): boolean {

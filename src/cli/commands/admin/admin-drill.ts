@@ -10,7 +10,6 @@ import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { snakeCase } from '../../json/content-json.js';
 import { iso } from '../../json/iso-time.js';
 import { localTime, table } from '../../output/lines.js';
-import { terminalOr } from '../../output/terminal-or.js';
 import { administrate, commandsOf } from '../../session/admin-session.js';
 import { examples } from '../../session/command.js';
 import { sendTimeOf } from '../../arguments/send-time.js';
@@ -81,14 +80,9 @@ export function addDrillCommands(admin: Command): void {
     administrate(async ({ client, session }) => {
       const { drills } = await DrillClient.of(client).list();
       const rows = drills.map(({ id, createTime }) => [localTime(createTime), printable(id)]);
-      session.output.print(
-        rows.length > 0
-          ? table(rows)
-          : terminalOr('No drills have been sent yet.', 'There has been no drill.'),
-        {
-          drills: drills.map(({ id, createTime }) => ({ id, create_time: iso(createTime) })),
-        },
-      );
+      session.output.print(rows.length > 0 ? table(rows) : 'No drills have been sent yet.', {
+        drills: drills.map(({ id, createTime }) => ({ id, create_time: iso(createTime) })),
+      });
     }),
   );
   command('report', 'show who responded to a drill, and the result of each notification', 'drill report')

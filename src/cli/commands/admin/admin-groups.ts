@@ -14,7 +14,6 @@ import { shownName } from '../../arguments/target.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { managedGroupJson } from '../../json/admin-json.js';
 import { table } from '../../output/lines.js';
-import { terminalOr } from '../../output/terminal-or.js';
 import { administrate, commandsOf } from '../../session/admin-session.js';
 import { confirm } from '../../session/confirmation.js';
 import type { CliSession } from '../../session/session.js';
@@ -61,9 +60,7 @@ export function addGroupsCommand(admin: Command): void {
       administrate<{ readonly reopen?: boolean }>(
         async ({ admin: calls, session }, [name = ''], { reopen }) => {
           await calls.archiveGroup(await findManagedGroup(calls, name), !reopen);
-          const line = reopen
-            ? `${name} is no longer read-only.`
-            : terminalOr(`${name} is now read-only for everyone.`, `${name} is read-only for everybody.`);
+          const line = reopen ? `${name} is no longer read-only.` : `${name} is now read-only for everyone.`;
           session.output.print(printable(line), { name, read_only: !reopen });
         },
       ),
@@ -100,12 +97,7 @@ export function addGroupsCommand(admin: Command): void {
     .action(
       administrate(async ({ admin: calls, session }, [name = '', username = '']) => {
         await calls.assignGroupOwner(await findManagedGroup(calls, name), username);
-        session.output.print(
-          printable(
-            terminalOr(`${username} is now an owner of ${name}.`, `${username} is an owner of ${name}.`),
-          ),
-          { name, username },
-        );
+        session.output.print(printable(`${username} is now an owner of ${name}.`), { name, username });
       }),
     );
 }
@@ -146,7 +138,7 @@ function row(group: ManagedGroup): readonly string[] {
     held ? 'held' : '',
     group.readOnly ? 'read-only' : '',
     group.orphaned ? 'no active owner' : '',
-    group.open && !group.preview ? terminalOr('no preview', '') : '',
+    group.open && !group.preview ? 'no preview' : '',
   ]
     .filter(Boolean)
     .join(', ');

@@ -3,7 +3,6 @@ import type { Command } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
 import { countFrom1 } from '../../arguments/whole-number.js';
 import { managedAccountJson } from '../../json/admin-json.js';
-import { terminalOr } from '../../output/terminal-or.js';
 import { administrate, commandsOf } from '../../session/admin-session.js';
 
 const levels = ['trace', 'debug', 'info', 'warn', 'error', 'fatal', 'silent'];
@@ -19,7 +18,7 @@ export function addModerationCommands(admin: Command): void {
       administrate<{ readonly undo?: boolean }>(
         async ({ admin: calls, session }, [username = ''], { undo = false }) => {
           const account = await calls.silence(username, !undo);
-          const line = `${printable(account.username)} can ${undo ? 'send again' : terminalOr('read messages but no longer send them', 'read, but not send anything')}.`;
+          const line = `${printable(account.username)} can ${undo ? 'send again' : 'read messages but no longer send them'}.`;
           session.output.print(line, managedAccountJson(account));
         },
       ),
@@ -36,10 +35,7 @@ export function addModerationCommands(admin: Command): void {
         const conversationId = id.replace(/^id:/, '');
         const seqs = numbers.map(Number);
         await calls.eraseMessages({ conversationId, seqs });
-        const line =
-          seqs.length === 1
-            ? terminalOr('Deleted the message.', 'The message is deleted.')
-            : terminalOr(`Deleted ${seqs.length} messages.`, `${seqs.length} messages are deleted.`);
+        const line = seqs.length === 1 ? 'Deleted the message.' : `Deleted ${seqs.length} messages.`;
         session.output.print(line, { conversation_id: conversationId, erased: seqs });
       }),
     );
@@ -49,10 +45,7 @@ export function addModerationCommands(admin: Command): void {
     .action(
       administrate(async ({ admin: calls, session }, [level = '']) => {
         await calls.setLogLevel(level);
-        session.output.print(
-          terminalOr(`The log level is now ${level}.`, `The log has the level ${level} now.`),
-          { log_level: level },
-        );
+        session.output.print(`The log level is now ${level}.`, { log_level: level });
       }),
     );
 }

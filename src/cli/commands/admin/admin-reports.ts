@@ -8,7 +8,6 @@ import { eachOf } from '../../arguments/pages.js';
 import { wholeNumber } from '../../arguments/whole-number.js';
 import { serviceReportJson } from '../../json/admin-json.js';
 import { localTime, reportLines } from '../../output/lines.js';
-import { terminalOr } from '../../output/terminal-or.js';
 import { administrate, commandsOf } from '../../session/admin-session.js';
 
 /** Adds the commands about messages that people have reported to `admin`. */
@@ -52,32 +51,23 @@ export function addServiceReportsCommands(admin: Command): void {
       administrate(async ({ admin: calls, session }, [id = '', number = '']) => {
         const [conversationId, seq] = [id.replace(/^id:/, ''), Number(number)];
         await calls.dismissReport({ conversationId, seq });
-        session.output.print(
-          terminalOr(
-            `Dismissed the reports about message ${seq}. The message was not deleted.`,
-            `The reports of message ${seq} are closed. The message stays.`,
-          ),
-          {
-            conversation_id: conversationId,
-            dismissed: seq,
-          },
-        );
+        session.output.print(`Dismissed the reports about message ${seq}. The message was not deleted.`, {
+          conversation_id: conversationId,
+          dismissed: seq,
+        });
       }),
     );
 }
 
 function lines(report: ServiceReport): string {
   const { conversationId, seq, sender, senderSilenced, text, createTime, editTime, groupTitle } = report;
-  const place =
-    groupTitle === undefined
-      ? terminalOr('in a direct message', 'between two people')
-      : `in ${printable(groupTitle)}`;
+  const place = groupTitle === undefined ? 'in a direct message' : `in ${printable(groupTitle)}`;
   const notes = [
     localTime(createTime),
     place,
     report.urgent ? 'urgent' : '',
     editTime === undefined ? '' : `edited ${localTime(editTime)}`,
-    senderSilenced ? terminalOr('sender is silenced', 'its sender is silenced') : '',
+    senderSilenced ? 'sender is silenced' : '',
   ];
   const who = sender.deleted ? '(deleted account)' : printable(sender.username);
   return [

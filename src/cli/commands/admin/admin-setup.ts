@@ -4,7 +4,6 @@ import { printable } from '../../../client/display-text/printable.js';
 import type { DefaultGroup, Layout } from '../../../client/types.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { table } from '../../output/lines.js';
-import { terminalOr } from '../../output/terminal-or.js';
 import { administrate, commandsOf } from '../../session/admin-session.js';
 
 type ServiceOptions = { readonly name?: string; readonly layout?: Layout | 'compact' };
@@ -34,14 +33,8 @@ export function addSetupCommands(admin: Command): void {
         const { name = '', defaultLayout } = await (isChange ? calls.updateSetup(change) : calls.setup());
         const named = name === '' ? 'has no name' : `is called ${printable(name)}`;
         session.output.print(
-          terminalOr(
-            `The workspace ${named}. Its default layout is ${defaultLayout === 'team' ? 'compact' : defaultLayout}.`,
-            `The service ${named}. Its default layout is ${defaultLayout}.`,
-          ),
-          {
-            name,
-            default_layout: defaultLayout,
-          },
+          `The workspace ${named}. Its default layout is ${defaultLayout === 'team' ? 'compact' : defaultLayout}.`,
+          { name, default_layout: defaultLayout },
         );
       }),
     );
@@ -64,9 +57,7 @@ export function addSetupCommands(admin: Command): void {
             ? calls.updateSetup({ defaultGroups: names.map(groupReference) })
             : calls.setup());
           const text =
-            defaultGroups.length > 0
-              ? table(defaultGroups.map(row))
-              : terminalOr('There are no default channels.', 'There are no default groups.');
+            defaultGroups.length > 0 ? table(defaultGroups.map(row)) : 'There are no default channels.';
           session.output.print(text, { default_groups: defaultGroups });
         },
       ),
@@ -82,6 +73,6 @@ function row({ id, title, handle, effective }: DefaultGroup): readonly string[] 
   return [
     printable(handle === '' ? id : `#${handle}`),
     printable(title),
-    effective ? '' : terminalOr("new members can't join it right now", 'admits nobody now'),
+    effective ? '' : "new members can't join it right now",
   ];
 }

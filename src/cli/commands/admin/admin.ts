@@ -10,7 +10,6 @@ import type { ListOptions } from '../../arguments/list-options.js';
 import { collect } from '../../arguments/pages.js';
 import { managedAccountJson } from '../../json/admin-json.js';
 import { table } from '../../output/lines.js';
-import { terminalOr } from '../../output/terminal-or.js';
 import { administrate, commandsOf } from '../../session/admin-session.js';
 import { confirm } from '../../session/confirmation.js';
 import { addImportCommand } from '../import/import-people.js';
@@ -63,13 +62,7 @@ export function addAdminCommand(program: Command): void {
       administrate(async ({ admin: calls, session }, [username = '', role = '']) => {
         const account = await calls.setRole({ username, role: role as ServiceRole });
         const name = printable(account.username);
-        session.output.print(
-          terminalOr(
-            `${name} is now ${articleOf(account.role)}.`,
-            `${name} is ${articleOf(account.role)} now.`,
-          ),
-          managedAccountJson(account),
-        );
+        session.output.print(`${name} is now ${articleOf(account.role)}.`, managedAccountJson(account));
       }),
     );
 
@@ -114,10 +107,7 @@ export function addAdminCommand(program: Command): void {
           ? create('')
           : session.passwords.readNew('Password (8 characters or more): ', create));
         session.output.print(
-          terminalOr(
-            `Created the account ${printable(account.username)}.`,
-            `The account ${printable(account.username)} is created.`,
-          ),
+          `Created the account ${printable(account.username)}.`,
           managedAccountJson(account),
         );
       }),
@@ -128,10 +118,7 @@ export function addAdminCommand(program: Command): void {
     .action(
       administrate(async ({ admin: calls, client, session }, [username = '']) => {
         const account = await calls.disable(username);
-        const line = terminalOr(
-          `Disabled ${printable(account.username)} and signed them out everywhere.`,
-          `${printable(account.username)} is disabled and logged out everywhere.`,
-        );
+        const line = `Disabled ${printable(account.username)} and signed them out everywhere.`;
         session.output.print(line, managedAccountJson(account));
         await noteBotsOf(calls, BotAdminClient.of(client), session.output, account.username);
       }),
@@ -143,10 +130,7 @@ export function addAdminCommand(program: Command): void {
       administrate(async ({ admin: calls, session }, [username = '']) => {
         const account = await calls.enable(username);
         session.output.print(
-          terminalOr(
-            `${printable(account.username)} can sign in again.`,
-            `${printable(account.username)} can log in again.`,
-          ),
+          `${printable(account.username)} can sign in again.`,
           managedAccountJson(account),
         );
       }),
@@ -157,10 +141,7 @@ export function addAdminCommand(program: Command): void {
     .action(
       administrate(async ({ admin: calls, session }, [username = '']) => {
         const account = await calls.endSessions(username);
-        const line = terminalOr(
-          `Signed ${printable(account.username)} out everywhere.`,
-          `${printable(account.username)} is logged out everywhere.`,
-        );
+        const line = `Signed ${printable(account.username)} out everywhere.`;
         session.output.print(line, managedAccountJson(account));
       }),
     );
@@ -174,10 +155,7 @@ export function addAdminCommand(program: Command): void {
     .action(
       administrate(async ({ admin: calls, session }, [username = '']) => {
         const account = await calls.resetSecondFactor(username);
-        const line = terminalOr(
-          `${printable(account.username)} can now sign in with only a password, and will be told about the reset.`,
-          `${printable(account.username)} can log in with the password only, and is told so.`,
-        );
+        const line = `${printable(account.username)} can now sign in with only a password, and will be told about the reset.`;
         session.output.print(line, managedAccountJson(account));
       }),
     );
@@ -196,10 +174,7 @@ export function addAdminCommand(program: Command): void {
         const question = `Permanently delete the account ${username}? ${messages}`;
         await confirm(session, { question, effect: `This permanently deletes the account ${username}`, yes });
         await calls.deleteAccount({ username, freeName, eraseMessages });
-        session.output.print(
-          terminalOr(`Deleted the account ${username}.`, `The account ${username} is deleted.`),
-          { deleted: username },
-        );
+        session.output.print(`Deleted the account ${username}.`, { deleted: username });
         await noteBotsOf(calls, BotAdminClient.of(client), session.output, username);
       }),
     );
@@ -209,10 +184,7 @@ export function addAdminCommand(program: Command): void {
     .action(
       administrate(async ({ admin: calls, session }, [username = '']) => {
         await calls.releaseName(username);
-        session.output.print(
-          terminalOr(`The username ${username} is available again.`, `The name ${username} is free.`),
-          { released: username },
-        );
+        session.output.print(`The username ${username} is available again.`, { released: username });
       }),
     );
   addImportCommand(admin);

@@ -2,7 +2,6 @@ import { printable } from '../../../client/display-text/printable.js';
 import { shortTokenId } from '../../../client/rpc/bot-client.js';
 import type { Bot, BotToken, Hook } from '../../../client/rpc/bot-client.js';
 import { localTime, table } from '../../output/lines.js';
-import { terminalOr } from '../../output/terminal-or.js';
 
 // Bots for people and for programs.
 
@@ -22,13 +21,11 @@ export function botLines({
   hooks,
 }: Bot): string {
   const about = [
-    reads
-      ? terminalOr('reads the channel', 'reads the group')
-      : terminalOr('does not read the channel', 'does not read the group'),
+    reads ? 'reads the channel' : 'does not read the channel',
     ...commands.map((one) => `/${one}`),
   ];
   if (available) about.push('available');
-  if (external) about.push(terminalOr('managed by another channel', 'managed by another group'));
+  if (external) about.push('managed by another channel');
   if (displayName) about.unshift(displayName);
   const rows = [
     ...tokens.map((one) => [
@@ -56,17 +53,13 @@ export function botLines({
 
 function eventsText({ command, events, withBots }: Hook): string {
   if (command !== '') return 'command';
-  return terminalOr(
-    `${events.join(', ')}${withBots ? ' (including from bots)' : ''}`,
-    `${events.join(',')}${withBots ? ' with bots' : ''}`,
-  );
+  return `${events.join(', ')}${withBots ? ' (including from bots)' : ''}`;
 }
 
 function stateText({ stopped, problem, lastNumber, events, creatorGone }: Hook): string {
   if (creatorGone) return "can't read";
   // Escalations are not counted.
-  if (problem === '' && events.join() === 'escalations')
-    return terminalOr('no known problems', 'no problem known');
+  if (problem === '' && events.join() === 'escalations') return 'no known problems';
   return stopped ? `stopped: ${problem}` : problem === '' ? `${lastNumber} sent` : `failing: ${problem}`;
 }
 

@@ -13,7 +13,6 @@ import type {
 import { InteractionClient } from '../../../client/rpc/interaction-client.js';
 import { groupFrom, groupHelp } from '../../arguments/group-argument.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
-import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 import { confirm } from '../../session/confirmation.js';
 import type { CliSession } from '../../session/session.js';
@@ -155,7 +154,7 @@ export function addBotCommands(program: Command): void {
           yes,
         });
         await bots.remove(name);
-        session.output.print(terminalOr(`Removed ${shown}.`, `${shown} is removed.`), { removed: username });
+        session.output.print(`Removed ${shown}.`, { removed: username });
       }),
     );
 
@@ -188,10 +187,7 @@ export function addBotCommands(program: Command): void {
             'This bot has no token with that ID, or you are not allowed to see it.',
           );
         await bots.revokeToken(name, token.id);
-        session.output.print(
-          terminalOr(`Revoked the token ${shortId(token)}.`, `The token ${shortId(token)} has ended.`),
-          { revoked: token.id },
-        );
+        session.output.print(`Revoked the token ${shortId(token)}.`, { revoked: token.id });
       }),
     );
 
@@ -241,10 +237,7 @@ export function addBotCommands(program: Command): void {
             `There is no outgoing webhook or slash command ${printable(id)}, or you are not allowed to see it.`,
           );
         await bots.deleteHook(id);
-        session.output.print(
-          terminalOr(`Deleted ${printable(id)}.`, `The hook ${printable(id)} is deleted.`),
-          { deleted: id },
-        );
+        session.output.print(`Deleted ${printable(id)}.`, { deleted: id });
       }),
     );
 
@@ -253,13 +246,9 @@ export function addBotCommands(program: Command): void {
     .action(
       act(async (session, [group = '', id = '']) => {
         await (await botsOf(session, group)).resumeHook(id);
-        session.output.print(
-          terminalOr(
-            `The outgoing webhook ${printable(id)} continues from where it stopped.`,
-            `The hook ${printable(id)} goes on where it was.`,
-          ),
-          { resumed: id },
-        );
+        session.output.print(`The outgoing webhook ${printable(id)} continues from where it stopped.`, {
+          resumed: id,
+        });
       }),
     );
 }

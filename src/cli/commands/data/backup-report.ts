@@ -1,7 +1,6 @@
 import { withPeriod } from '../../../platform/text/with-period.js';
 import type { BackupCounts } from '../../../data/backup/backup-line.js';
 import { amount } from '../../../platform/text/amount.js';
-import { terminalOr } from '../../output/terminal-or.js';
 import type { CliSession } from '../../session/session.js';
 
 export const loadBackup = async () => import('../../../operations/backup/backup.js');
@@ -21,12 +20,7 @@ export function chunks(count: number): string {
 }
 
 export function lacks({ unreadable }: BackupCounts): string {
-  return unreadable
-    ? terminalOr(
-        ` It is missing ${chunks(unreadable)}, which could not be read during the backup.`,
-        ` It lacks ${amount(unreadable, 'piece')} of uploaded files, which could not be read when it was made.`,
-      )
-    : '';
+  return unreadable ? ` It is missing ${chunks(unreadable)}, which could not be read during the backup.` : '';
 }
 
 /** Names each lost pack and file. `lines`: those of `MissingContent`. */

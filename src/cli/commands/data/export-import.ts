@@ -2,7 +2,6 @@ import type { Command } from 'commander';
 import type { TransferOptions } from '../../../operations/backup/export-import.js';
 import { readFile, runOnFile, sizeOf } from '../../files/data-file-task.js';
 import { describeCounts, loadTransfer, runExport } from '../../files/run-export.js';
-import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 import type { CliSession } from '../../session/session.js';
 import { importHistory, withImportOptions } from '../import/import-options.js';
@@ -84,13 +83,7 @@ async function runImport(session: CliSession, path: string, server: Server): Pro
   const { already, resumed, trailer } = outcome;
   const { counts, sha256 } = trailer;
   const sentence = already
-    ? terminalOr(
-        `${path} was already imported. Nothing was changed.`,
-        `${path} has been imported before: nothing was changed.`,
-      )
-    : terminalOr(
-        `Imported ${describeCounts(counts)}. Everyone has to sign in again.`,
-        `Imported ${describeCounts(counts)}. Everyone has to log in again.`,
-      );
+    ? `${path} was already imported. Nothing was changed.`
+    : `Imported ${describeCounts(counts)}. Everyone has to sign in again.`;
   session.output.print(sentence, { imported: path, already, resumed, ...counts, sha256 });
 }

@@ -9,7 +9,6 @@ import { withBackupSource } from '../../files/backup-source.js';
 import type { SourceOptions } from '../../files/backup-source.js';
 import { runOnFile } from '../../files/data-file-task.js';
 import { scratchFolder } from '../../files/spool.js';
-import { terminalOr } from '../../output/terminal-or.js';
 import type { CliSession } from '../../session/session.js';
 import { describe, lacks, loadBackup, missingJson, noteMissing, sourceName, warn } from './backup-report.js';
 
@@ -91,8 +90,7 @@ export async function verifyBackup(
   const lines = [
     `${sourceName(source, found.snapshot)} is ${state}: ${describe(counts)}, as of ${found.backup_time}.${lacks(counts)}`,
   ];
-  if (deep)
-    lines.push(terminalOr('A test restore produced the same data.', 'A trial restore gave the same data.'));
+  if (deep) lines.push('A test restore produced the same data.');
   if (found.sha256 === undefined)
     lines.push('Only checksums were compared. To test your key too, add --deep --identity FILE.');
   session.output.print(lines.join('\n'), {

@@ -2,16 +2,13 @@ import type { RestoreOutcome, RestoreRequest } from '../../../operations/backup/
 import { withBackupSource } from '../../files/backup-source.js';
 import type { SourceOptions } from '../../files/backup-source.js';
 import { runOnFile } from '../../files/data-file-task.js';
-import { terminalOr } from '../../output/terminal-or.js';
 import type { CliSession } from '../../session/session.js';
 import { describe, lacks, loadBackup, missingJson, noteMissing, sourceName, warn } from './backup-report.js';
 import { restoreNotes } from './restore-notes.js';
 import { targetConfig } from './target-config.js';
 
-const sessionsEnded = terminalOr(
-  'the sessions from the backup have now been signed out, but newer sessions remain active',
-  'its sessions have ended now, and those that began since then go on',
-);
+const sessionsEnded =
+  'the sessions from the backup have now been signed out, but newer sessions remain active';
 
 const asInBackup =
   ' Passwords, roles and disabled accounts are as they were then, so repeat any later changes to them.';
@@ -52,23 +49,17 @@ export async function restoreBackup(
       `this command finished the interrupted restore of ${earlier}, instead of restoring the newer snapshot in ${source}`,
     );
   const sentence = already
-    ? terminalOr(
-        `${sourceName(source, snapshot)} was already restored: ${withoutSessions ? sessionsEnded : 'nothing was changed'}.`,
-        `${sourceName(source, snapshot)} has been restored before: ${withoutSessions ? sessionsEnded : 'nothing was changed'}.`,
-      )
-    : `${pending ? 'Ready to restore' : 'Restored'} ${describe(counts)}, as of ${header.backup_time}.${lacks(counts)}${withoutSessions ? terminalOr(' Everyone has to sign in again.', ' Everyone has to log in again.') : ''}`;
+    ? `${sourceName(source, snapshot)} was already restored: ${withoutSessions ? sessionsEnded : 'nothing was changed'}.`
+    : `${pending ? 'Ready to restore' : 'Restored'} ${describe(counts)}, as of ${header.backup_time}.${lacks(counts)}${withoutSessions ? ' Everyone has to sign in again.' : ''}`;
   // A second run ends nothing but sessions, which include the tokens of bots.
   const again = { bot_tokens: withoutSessions ? (checked.revocable.bot_tokens ?? 0) : 0 };
   const notes = restoreNotes(header, already ? again : checked.revocable, withoutSessions);
-  session.output.print(
-    [sentence + (already ? '' : terminalOr(asInBackup, '')), ...nextSteps(outcome)].join('\n'),
-    {
-      ...{ restored: source, snapshot, already, resumed, ...counts, sha256: trailer.sha256 },
-      ...(pending && { pending }),
-      ...missingJson(checked.missing.lines),
-      ...notes.json,
-    },
-  );
+  session.output.print([sentence + (already ? '' : asInBackup), ...nextSteps(outcome)].join('\n'), {
+    ...{ restored: source, snapshot, already, resumed, ...counts, sha256: trailer.sha256 },
+    ...(pending && { pending }),
+    ...missingJson(checked.missing.lines),
+    ...notes.json,
+  });
   for (const line of notes.lines) session.output.note(line);
   noteMissing(session, checked.missing.lines);
 }
@@ -77,16 +68,10 @@ function nextSteps({ server, config }: RestoreOutcome): string[] {
   const nodeId = config.cluster?.nodeId ?? '';
   if (server === 'stopped-alone') return [`Now start ${nodeId}.`];
   if (server !== 'new-peer') return [];
-  const start = terminalOr(
-    `Start ${nodeId} first, then the other nodes. They accept requests once ${nodeId} has restored the data.`,
-    `Start ${nodeId} first, then the other nodes. They serve once ${nodeId} has restored the data.`,
-  );
+  const start = `Start ${nodeId} first, then the other nodes. They accept requests once ${nodeId} has restored the data.`;
   if (config.awaitRestore) return [start];
   return [
     start,
-    terminalOr(
-      `Set "await_restore": true on any node that might start before ${nodeId}. Without this setting, such a node starts with an empty workspace.`,
-      `Nodes that may start before ${nodeId} need "await_restore": true, or they serve an empty cluster.`,
-    ),
+    `Set "await_restore": true on any node that might start before ${nodeId}. Without this setting, such a node starts with an empty workspace.`,
   ];
 }

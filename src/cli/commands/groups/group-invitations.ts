@@ -10,7 +10,6 @@ import { countFrom1 } from '../../arguments/whole-number.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { invitationJson } from '../../json/group-json.js';
 import { localTime, table } from '../../output/lines.js';
-import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 
 /** The clocks of this machine and of the server can differ. */
@@ -91,15 +90,9 @@ export function addInvitationCommands(group: Command): void {
         const ended = which === 'all' ? known : [find(known, which)];
         for (const { id: invitationId } of ended) {
           await client.groups.revokeInvitation({ conversationId, invitationId });
-          session.output.print(
-            terminalOr(
-              `Revoked the invite link ${printable(invitationId.slice(0, shownId))}.`,
-              `The invitation ${printable(invitationId.slice(0, shownId))} has ended.`,
-            ),
-            {
-              revoked: invitationId,
-            },
-          );
+          session.output.print(`Revoked the invite link ${printable(invitationId.slice(0, shownId))}.`, {
+            revoked: invitationId,
+          });
         }
         if (ended.length === 0) session.output.note('There are no active invite links.');
       }),

@@ -19,7 +19,6 @@ import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { conversationJson } from '../../json/chat-json.js';
 import { memberJson } from '../../json/group-json.js';
 import { table } from '../../output/lines.js';
-import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 import { confirm } from '../../session/confirmation.js';
 
@@ -38,10 +37,7 @@ export function addMemberCommands(group: Command): void {
         const { client } = await session.loggedIn();
         const joined = await client.groups.join(await joinTarget(client, argument));
         const name = nameOf(joined);
-        session.output.print(
-          terminalOr(`You joined ${printable(name)}.`, `You are in ${printable(name)} now.`),
-          conversationJson(joined),
-        );
+        session.output.print(`You joined ${printable(name)}.`, conversationJson(joined));
         session.output.note(`To read it: ${session.output.commandLine(`read ${shellWord(name)}`)}`);
       }),
     );
@@ -59,11 +55,8 @@ export function addMemberCommands(group: Command): void {
         const name = printable(nameOf(found));
         try {
           const owner = await client.groups.leave(found.id);
-          const heir =
-            owner === undefined
-              ? ''
-              : terminalOr(` ${printable(owner)} is the new owner.`, ` ${printable(owner)} owns it now.`);
-          session.output.print(terminalOr(`You left ${name}.${heir}`, `You have left ${name}.${heir}`), {
+          const heir = owner === undefined ? '' : ` ${printable(owner)} is the new owner.`;
+          session.output.print(`You left ${name}.${heir}`, {
             left: found.id,
             ...(owner !== undefined && { new_owner: owner }),
           });
@@ -73,10 +66,7 @@ export function addMemberCommands(group: Command): void {
           const question = `You are the last member of ${name}. Delete it and all its messages?`;
           await confirm(session, { question, effect, yes });
           await client.groups.delete(found.id);
-          session.output.print(terminalOr(`Deleted ${name}.`, `${name} is deleted.`), {
-            left: found.id,
-            deleted: found.id,
-          });
+          session.output.print(`Deleted ${name}.`, { left: found.id, deleted: found.id });
         }
       }),
     );
@@ -173,17 +163,11 @@ export function addMemberCommands(group: Command): void {
         const found = await groupFrom(client, argument);
         await client.groups.removeMember({ conversationId: found.id, username, ban });
         const done = ban ? 'banned' : 'removed';
-        session.output.print(
-          terminalOr(
-            `${printable(username)} was ${done} from ${printable(nameOf(found))}.`,
-            `${printable(username)} is ${done} from ${printable(nameOf(found))}.`,
-          ),
-          {
-            conversation_id: found.id,
-            removed: username,
-            banned: ban,
-          },
-        );
+        session.output.print(`${printable(username)} was ${done} from ${printable(nameOf(found))}.`, {
+          conversation_id: found.id,
+          removed: username,
+          banned: ban,
+        });
       }),
     );
 
@@ -200,17 +184,11 @@ export function addMemberCommands(group: Command): void {
         const { id: conversationId } = await groupFrom(client, argument);
         const changed = await client.groups.setRole({ conversationId, username, role: role as MemberRole });
         const name = printable(nameOf(changed));
-        session.output.print(
-          terminalOr(
-            `${printable(username)} is now ${roleTexts[role as MemberRole]} of ${name}.`,
-            `${printable(username)} is ${roleTexts[role as MemberRole]} of ${name} now.`,
-          ),
-          {
-            conversation_id: conversationId,
-            username,
-            role,
-          },
-        );
+        session.output.print(`${printable(username)} is now ${roleTexts[role as MemberRole]} of ${name}.`, {
+          conversation_id: conversationId,
+          username,
+          role,
+        });
       }),
     );
 }

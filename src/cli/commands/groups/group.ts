@@ -29,8 +29,7 @@ import { asCliError } from '../../errors/report-error.js';
 import { conversationJson } from '../../json/chat-json.js';
 import { summaryJson } from '../../json/group-json.js';
 import { localTime, shortened, table } from '../../output/lines.js';
-import { retentionCell } from '../../output/released-texts.js';
-import { terminalOr } from '../../output/terminal-or.js';
+import { retentionText } from '../../../client/display-text/retention-text.js';
 import { act, examples } from '../../session/command.js';
 import { confirm } from '../../session/confirmation.js';
 import { addInvitationCommands } from './group-invitations.js';
@@ -58,13 +57,13 @@ type SetOptions = SettingOptions & {
 const texts = {
   all: 'everyone',
   moderators: 'moderators and owners',
-  sinceJoining: terminalOr('messages sent after they join', 'messages since they joined'),
+  sinceJoining: 'messages sent after they join',
 };
 
 const receipts = {
   off: '',
-  optional: terminalOr('optional: members can hide theirs', 'everyone, but not of people who hide it'),
-  required: terminalOr('required for all members', 'everyone, without exception'),
+  optional: 'optional: members can hide theirs',
+  required: 'required for all members',
 };
 
 export function addGroupCommands(program: Command): void {
@@ -294,7 +293,7 @@ who hide them elsewhere. To remove the handle, use "--handle ''".`,
           yes,
         });
         await client.groups.delete(found.id);
-        session.output.print(terminalOr(`Deleted ${name}.`, `${name} is deleted.`), { deleted: found.id });
+        session.output.print(`Deleted ${name}.`, { deleted: found.id });
       }),
     );
 }
@@ -357,10 +356,7 @@ function summaryOf({ id, title, group }: Conversation): GroupSummary {
 function summaryLine(summary: GroupSummary, role?: MemberRole, id?: string): string {
   const { handle, title, topic, memberCount, joined } = summary;
   const about = [handle === '' || handle === title ? '' : title, topic].filter(Boolean).join(': ');
-  const seen =
-    summary.readReceipts === 'required'
-      ? terminalOr(', read receipts required', ', shows who has read what')
-      : '';
+  const seen = summary.readReceipts === 'required' ? ', read receipts required' : '';
   const place =
     (isEncrypted(summary.id) ? ', encrypted' : '') +
     (joined ? `, you are ${roleTexts[role ?? 'member']}` : '') +
@@ -380,42 +376,15 @@ function settingRows(conversation: Conversation): readonly (readonly string[])[]
     ['encryption', isEncrypted(id) ? 'end-to-end, for messages and files' : ''],
     ['members', String(group.memberCount)],
     ['owners', members.map(({ username }) => username).join(', ')],
-    [terminalOr('your role', 'you are'), group.role],
-    [
-      terminalOr('visibility', 'join'),
-      group.join === 'open'
-        ? terminalOr('public', 'open to everybody')
-        : terminalOr('private', 'by invitation'),
-    ],
-    [
-      terminalOr('history for new members', 'new members read'),
-      group.history === 'all' ? 'all messages' : texts.sinceJoining,
-    ],
-    [
-      terminalOr('preview before joining', 'before joining'),
-      group.preview ? terminalOr('on for workspace members', 'members of the service can read it') : '',
-    ],
-    [
-      terminalOr('who can post', 'send messages'),
-      group.readOnly
-        ? terminalOr(
-            'no one: an admin made the channel read-only',
-            'nobody: an administrator has made the group read-only',
-          )
-        : texts[group.posting],
-    ],
-    [terminalOr('who can add people', 'add people'), texts[group.adding]],
-    [
-      'titles',
-      group.topics
-        ? terminalOr(
-            'required: every new message starts a thread',
-            'required: every new message begins a topic',
-          )
-        : '',
-    ],
-    [terminalOr('read receipts', 'see who has read'), receipts[group.readReceipts ?? 'off']],
-    [terminalOr('messages kept for', 'messages are kept'), retentionCell(group)],
+    ['your role', group.role],
+    ['visibility', group.join === 'open' ? 'public' : 'private'],
+    ['history for new members', group.history === 'all' ? 'all messages' : texts.sinceJoining],
+    ['preview before joining', group.preview ? 'on for workspace members' : ''],
+    ['who can post', group.readOnly ? 'no one: an admin made the channel read-only' : texts[group.posting]],
+    ['who can add people', texts[group.adding]],
+    ['titles', group.topics ? 'required: every new message starts a thread' : ''],
+    ['read receipts', receipts[group.readReceipts ?? 'off']],
+    ['messages kept for', retentionText(group)],
     ['since', localTime(group.createTime)],
     ['id', id],
   ];

@@ -11,7 +11,6 @@ import { findTarget, whoHelp } from '../../arguments/target.js';
 import { wholeNumber } from '../../arguments/whole-number.js';
 import { messageJson, reportJson } from '../../json/chat-json.js';
 import { messageLine, reportLines } from '../../output/lines.js';
-import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 
 export function addReportCommand(program: Command): void {
@@ -33,16 +32,10 @@ export function addReportCommand(program: Command): void {
         const request = { conversationId, seq: Number(number), reason: words.join(' ') };
         await BlockClient.of(client).report(request);
         const moderators = group ? `The moderators of ${printable(nameOf(conversation))} and the` : 'The';
-        session.output.print(
-          terminalOr(
-            `${moderators} workspace admins can now see your report.`,
-            `${moderators} administrators of the service see your report.`,
-          ),
-          {
-            conversation_id: conversationId,
-            reported: request.seq,
-          },
-        );
+        session.output.print(`${moderators} workspace admins can now see your report.`, {
+          conversation_id: conversationId,
+          reported: request.seq,
+        });
       }),
     );
 }
@@ -89,16 +82,10 @@ export function addReportsCommands(group: Command): void {
         const { id: conversationId } = await groupFrom(client, argument);
         const seq = Number(number);
         await BlockClient.of(client).dismissReport({ conversationId, seq });
-        session.output.print(
-          terminalOr(
-            `Dismissed the reports about message ${seq}. The message was not deleted.`,
-            `The reports of message ${seq} are closed. The message stays.`,
-          ),
-          {
-            conversation_id: conversationId,
-            dismissed: seq,
-          },
-        );
+        session.output.print(`Dismissed the reports about message ${seq}. The message was not deleted.`, {
+          conversation_id: conversationId,
+          dismissed: seq,
+        });
       }),
     );
 }

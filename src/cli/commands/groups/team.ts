@@ -6,7 +6,6 @@ import type { Team } from '../../../client/rpc/team-client.js';
 import { withoutAt } from '../../arguments/typed-people.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { table } from '../../output/lines.js';
-import { terminalOr } from '../../output/terminal-or.js';
 import { asAdministrator, withServerOptions } from '../../session/admin-session.js';
 import type { ServerOptions } from '../../session/admin-session.js';
 import { act, examples } from '../../session/command.js';
@@ -85,9 +84,7 @@ export function addTeamCommands(program: Command): void {
         const shown = `@${printable(name)}`;
         await confirm(session, { question: `Delete ${shown}?`, effect: `This deletes ${shown}`, yes });
         await teams.delete(name);
-        session.output.print(terminalOr(`Deleted ${shown}.`, `${shown} is deleted.`), {
-          deleted: name.toLowerCase(),
-        });
+        session.output.print(`Deleted ${shown}.`, { deleted: name.toLowerCase() });
       }),
     );
 }

@@ -3,13 +3,11 @@ import type { ConversationReport, ImportReport } from '../../../data/importers/i
 import type { PlannedPerson } from '../../../data/importers/people-plan.js';
 import { personRemarks, totalOf, totalsOf } from '../../../data/importers/report-summary.js';
 import { whyOmitted } from '../../../data/importers/source/omissions.js';
-import { countedKinds } from '../../../data/importers/tally.js';
+import { countedKinds, whyConversationLeftOut, whyLeftOut } from '../../../data/importers/tally.js';
 import type { Count } from '../../../data/importers/tally.js';
 import { amount } from '../../../platform/text/amount.js';
 import { table } from '../../output/lines.js';
 import type { Output } from '../../output/output.js';
-import { terminalOr } from '../../output/terminal-or.js';
-import { conversationReasonText, noteText, reasonText } from './report-texts.js';
 
 /** Names that one sentence lists. */
 const shown = 20;
@@ -28,23 +26,14 @@ const personResults = {
 export function printReport(output: Pick<Output, 'print'>, report: ImportReport): void {
   const { dryRun, program, conversations, others, omissions } = report;
   const lines = [
-    dryRun
-      ? terminalOr(
-          `Dry run of the ${program} export. Nothing was changed.`,
-          `Dry run of ${program}'s export: nothing was changed.`,
-        )
-      : `Imported from ${program}.`,
+    dryRun ? `Dry run of the ${program} export. Nothing was changed.` : `Imported from ${program}.`,
     '',
-    ...report.notes.map(noteText),
+    ...report.notes,
     ...peopleNotes(report.people),
     ...conversations.flatMap(conversationNotes),
-    // Scripts may read this line. A terminal has the same under "Not imported" below.
-    ...(others.size > 0 && !process.stdout.isTTY
-      ? [`Not imported: ${[...others].map(([what, count]) => `${what} (${number(count)})`).join(', ')}.`]
-      : []),
   ];
   const leftOut = conversations.flatMap(leftOutLines);
-  if (leftOut.length > 0) lines.push('', terminalOr('Skipped:', 'Left out:'), ...leftOut);
+  if (leftOut.length > 0) lines.push('', 'Skipped:', ...leftOut);
   if (omissions.length > 0) lines.push('', 'Not imported:');
   for (const { why, count, names } of omissions)
     lines.push(`  ${whyOmitted[why]}: ${number(count)}`, ...namesLine(names, '    '));
@@ -114,64 +103,35 @@ function peopleNotes(people: readonly PlannedPerson[]): readonly string[] {
   const pair = ({ name, outcome }: PlannedPerson) =>
     name === outcome.username ? name : `${name} as ${outcome.username}`;
   return [
+    ...note('Matched to existing accounts', people.filter(personRemarks.matched), pair),
     ...note(
-      terminalOr('Matched to existing accounts', 'Into accounts that exist here'),
-      people.filter(personRemarks.matched),
-      pair,
-    ),
-    ...note(
-      terminalOr(
-        'Renamed since the last import, and matched to their existing accounts',
-        'Renamed there, and still in their accounts here',
-      ),
+      'Renamed since the last import, and matched to their existing accounts',
       people.filter(personRemarks.renamed),
       pair,
     ),
+    ...note('Imported under a different username', people.filter(personRemarks.other_username), pair),
     ...note(
-      terminalOr('Imported under a different username', 'Under another name'),
-      people.filter(personRemarks.other_username),
-      pair,
-    ),
-    ...note(
-      terminalOr(
-        'Imported as disabled (to activate an account, run "admin enable", then "admin reset")',
-        'Disabled until they are claimed (admin enable, admin reset)',
-      ),
+      'Imported as disabled (to activate an account, run "admin enable", then "admin reset")',
       people.filter(personRemarks.disabled),
     ),
     ...note(
-      terminalOr(
-        'Imported as guests, because the export does not show that they were full members (run "admin role" to change a role)',
-        'Guests here, because the export does not show that they were full members (admin role)',
-      ),
+      'Imported as guests, because the export does not show that they were full members (run "admin role" to change a role)',
       people.filter(personRemarks.made_guest),
     ),
     ...note(
-      terminalOr(
-        'Admins in the export, imported as members (run "admin role" to change a role)',
-        'Administrators there, members here (admin role)',
-      ),
+      'Admins in the export, imported as members (run "admin role" to change a role)',
       people.filter(personRemarks.was_admin),
     ),
     ...note(
-      terminalOr(
-        'Deactivated in the export, but active here (run "admin disable" to disable an account)',
-        'Deactivated there, active here (admin disable)',
-      ),
+      'Deactivated in the export, but active here (run "admin disable" to disable an account)',
       people.filter(personRemarks.active_here),
     ),
     ...note(
-      terminalOr(
-        'Deactivated in the export, but may still have guest access here (run "admin disable" to disable an account)',
-        'Deactivated there, guests here unless they are disabled (admin disable)',
-      ),
+      'Deactivated in the export, but may still have guest access here (run "admin disable" to disable an account)',
       people.filter(personRemarks.guest_here),
     ),
     ...note(
-      terminalOr(
-        'Full members here, but guests or possibly external users in the export (run "admin role" to change a role)',
-        'No full members there, members here (admin role)',
-      ),
+      'Full members here, but guests or possibly external users in the export (run "admin role" to change a role)',
       people.filter(personRemarks.member_here),
     ),
     ...note('Not imported again, because their accounts were deleted', people.filter(personRemarks.deleted)),
@@ -187,31 +147,20 @@ function conversationNotes(conversation: ConversationReport): readonly string[] 
   const { label, renamedFrom, beside, merged, tally } = conversation;
   return [
     ...mergeNotes(conversation),
-    ...(renamedFrom === undefined || merged
-      ? []
-      : [terminalOr(`${renamedFrom} is named ${label} here.`, `${renamedFrom} is called ${label} here.`)]),
+    ...(renamedFrom === undefined || merged ? [] : [`${renamedFrom} is named ${label} here.`]),
     ...(beside === undefined
       ? []
       : [
-          terminalOr(
-            `${label}: these people already have a conversation here, so the imported history is in the channel "${beside}".`,
-            `${label}: their conversation here is in use, so its history is in the group "${beside}".`,
-          ),
+          `${label}: these people already have a conversation here, so the imported history is in the channel "${beside}".`,
         ]),
     ...(tally.removed.length > 0
       ? [
-          terminalOr(
-            `${label}: these people were removed, because the export no longer lists them in this private channel: ${listed(tally.removed)}.`,
-            `${label}: no longer in the private channel, so removed here: ${listed(tally.removed)}.`,
-          ),
+          `${label}: these people were removed, because the export no longer lists them in this private channel: ${listed(tally.removed)}.`,
         ]
       : []),
     ...(tally.withheld.length > 0 && !merged
       ? [
-          terminalOr(
-            `${label}: these people were not added, because the messages imported earlier may be from a newer export, or from a different channel with the same name: ${listed(tally.withheld)}.`,
-            `${label}: its history here may be that of a newer export, or of another channel with this name, so not added: ${listed(tally.withheld)}.`,
-          ),
+          `${label}: these people were not added, because the messages imported earlier may be from a newer export, or from a different channel with the same name: ${listed(tally.withheld)}.`,
         ]
       : []),
     ...(tally.edited > 0
@@ -219,10 +168,7 @@ function conversationNotes(conversation: ConversationReport): readonly string[] 
       : []),
     ...(tally.late > 0
       ? [
-          terminalOr(
-            `${label}: ${amount(tally.late, 'message')} imported out of order, after newer messages. The original send time is shown at the start of each message.`,
-            `${label}: ${amount(tally.late, 'message')} after newer ones, each with its time before its text.`,
-          ),
+          `${label}: ${amount(tally.late, 'message')} imported out of order, after newer messages. The original send time is shown at the start of each message.`,
         ]
       : []),
   ];
@@ -248,14 +194,11 @@ function mergeNotes({ label, renamedFrom, merged, tally }: ConversationReport): 
 
 function leftOutLines({ label, tally, why: whole }: ConversationReport): readonly string[] {
   const lines = tally.leftOut.flatMap(({ kind, why, count, places, names }) => [
-    `    ${amount(count, kind.slice(0, -1))}: ${why === whole ? terminalOr('skipped with the conversation', 'with the conversation') : reasonText(why)}`,
+    `    ${amount(count, kind.slice(0, -1))}: ${why === whole ? 'skipped with the conversation' : whyLeftOut[why]}`,
     ...places.map((place) => `      ${place}`),
     ...(count > places.length ? namesLine(names, '      ') : []),
   ]);
-  if (whole !== undefined) {
-    const subject = terminalOr('entire conversation skipped', 'the conversation');
-    lines.unshift(`    ${subject}: ${conversationReasonText(whole)}`);
-  }
+  if (whole !== undefined) lines.unshift(`    entire conversation skipped: ${whyConversationLeftOut[whole]}`);
   const { inFile, leftOut } = tally.counts.messages;
   return lines.length === 0
     ? []
@@ -276,12 +219,9 @@ function totalsTable(report: ImportReport): string {
   return table([
     [
       '',
-      ...[
-        'in the export',
-        dryRun ? 'to import' : 'imported',
-        terminalOr('already here', 'there already'),
-        terminalOr('skipped', 'left out'),
-      ].map((title) => title.padStart(13)),
+      ...['in the export', dryRun ? 'to import' : 'imported', 'already here', 'skipped'].map((title) =>
+        title.padStart(13),
+      ),
     ],
     ...totalsOf(report).map(([kind, count]) => row(kind, count)),
   ]);

@@ -3,7 +3,6 @@ import { printable } from '../../../client/display-text/printable.js';
 import type { ChatEvent } from '../../../client/types.js';
 import { lineBelow, messageLine } from '../../output/lines.js';
 import type { OwnGroups } from '../../output/own-groups.js';
-import { terminalOr } from '../../output/terminal-or.js';
 
 /** Describes events for people. Remembers from them who the conversations are with. */
 export class EventLines {
@@ -51,14 +50,8 @@ export class EventLines {
         return `       you are no longer in ${this.nameOf(event.conversationId)}`;
       case 'resync':
         return event.conversationId === undefined
-          ? terminalOr(
-              '       some updates were missed; use the "read" command to see the latest messages',
-              '       some changes were missed: read the conversations again',
-            )
-          : terminalOr(
-              `       some updates in ${this.nameOf(event.conversationId)} were missed; use the "read" command to see the latest messages`,
-              `       something has changed in ${this.nameOf(event.conversationId)}: read it again`,
-            );
+          ? '       some updates were missed; use the "read" command to see the latest messages'
+          : `       some updates in ${this.nameOf(event.conversationId)} were missed; use the "read" command to see the latest messages`;
       default:
         return undefined;
     }

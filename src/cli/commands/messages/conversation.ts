@@ -2,7 +2,7 @@ import type { Command } from 'commander';
 import type { ChatClient } from '../../../client/chat-client.js';
 import { messageStateNote } from '../../../client/display-text/message-state-text.js';
 import { isEncrypted, isEncryptedDirect } from '../../../model/content/encryption.js';
-import { eventText } from '../../output/event-text.js';
+import { groupEventText } from '../../../client/display-text/group-event-text.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { unreadText } from '../../../client/display-text/unread-text.js';
 import { urgencyNote } from '../../../client/display-text/urgency-note.js';
@@ -21,7 +21,6 @@ import { wholeNumber } from '../../arguments/whole-number.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { conversationJson } from '../../json/chat-json.js';
 import { shortened, table } from '../../output/lines.js';
-import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 import { sendAll } from '../../session/outbox-sending.js';
 
@@ -96,10 +95,7 @@ export function addConversationCommands(program: Command): void {
           const marks = who === undefined ? await unread(client, kinds) : [await upTo(client, who, number)];
           for (const { conversationId, seq, title } of marks) {
             const readSeq = await client.markRead({ conversationId, seq, atOnce: true });
-            const line = terminalOr(
-              `Marked as read up to message ${readSeq}${all ? `: ${title}` : '.'}`,
-              `Read up to number ${readSeq}${all ? `: ${title}` : '.'}`,
-            );
+            const line = `Marked as read up to message ${readSeq}${all ? `: ${title}` : '.'}`;
             session.output.print(line, { conversation_id: conversationId, read_seq: readSeq });
           }
           if (marks.length === 0) session.output.note('You have no unread messages.');
@@ -139,7 +135,7 @@ function choicesOf(one: Conversation): string {
 
 function preview({ lastMessage: last, group }: Conversation): string {
   if (!last) return '';
-  if (last.event) return eventText(last, last.event);
+  if (last.event) return groupEventText(last, last.event);
   const text = last.deleted ? '(deleted)' : last.text;
   const head =
     `${group && !last.senderDeleted ? last.sender : ''}${urgencyNote(last)}${messageStateNote(last)}`.trim();

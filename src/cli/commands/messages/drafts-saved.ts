@@ -15,7 +15,6 @@ import { draftJson, messageJson } from '../../json/chat-json.js';
 import { iso } from '../../json/iso-time.js';
 import { namesOf } from '../../output/conversation-names.js';
 import { localTime, shortened, table } from '../../output/lines.js';
-import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 import { textToSend } from '../../session/text-input.js';
 
@@ -27,14 +26,14 @@ const sectionCommands = [
     section: 'pinned',
     description: 'pin a conversation to the top of your list',
     done: 'Pinned.',
-    undone: terminalOr('Unpinned.', 'It is not pinned any more.'),
+    undone: 'Unpinned.',
   },
   {
     name: 'archive',
     section: 'archive',
     description: 'move a conversation from your list to the archive',
     done: 'Archived.',
-    undone: terminalOr('Unarchived.', 'It is not archived any more.'),
+    undone: 'Unarchived.',
   },
 ] as const;
 
@@ -151,10 +150,8 @@ export function addPersonalCommands(program: Command): void {
             },
           );
         }
-        const removed = known
-          ? terminalOr('Draft discarded.', 'The draft is removed.')
-          : 'There was no draft.';
-        session.output.print(remove ? removed : terminalOr('Draft saved.', 'Kept.'), draftJson(draft));
+        const removed = known ? 'Draft discarded.' : 'There was no draft.';
+        session.output.print(remove ? removed : 'Draft saved.', draftJson(draft));
       }),
     );
 

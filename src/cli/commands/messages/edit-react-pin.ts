@@ -9,8 +9,7 @@ import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { messageJson, readersJson } from '../../json/chat-json.js';
 import { iso } from '../../json/iso-time.js';
 import { localTime, messageLine, sentLine } from '../../output/lines.js';
-import { readersLine } from '../../output/released-texts.js';
-import { terminalOr } from '../../output/terminal-or.js';
+import { readersText } from '../../../client/display-text/readers-text.js';
 import { act, examples } from '../../session/command.js';
 import { textToSend } from '../../session/text-input.js';
 
@@ -64,10 +63,11 @@ export function addChangeCommands(program: Command): void {
         if (typed !== undefined) {
           const emoji = emojiFrom(typed);
           await client.changes.react({ ...message, emoji, remove });
-          session.output.print(
-            remove ? terminalOr('Reaction removed.', 'Taken back.') : terminalOr('Reaction added.', 'Done.'),
-            { ...names, emoji, removed: remove },
-          );
+          session.output.print(remove ? 'Reaction removed.' : 'Reaction added.', {
+            ...names,
+            emoji,
+            removed: remove,
+          });
           return;
         }
         const [found] = await client.changes.get({ ...message, seqs: [message.seq] });
@@ -96,7 +96,7 @@ export function addChangeCommands(program: Command): void {
         const { client } = await session.loggedIn();
         const message = { seq: seqFrom(number), conversationId: await conversationOf(client, who) };
         const readers = await ReadReceiptClient.of(client).list(message);
-        session.output.print(readersLine(readers), readersJson(message, readers));
+        session.output.print(readersText(readers), readersJson(message, readers));
       }),
     );
 

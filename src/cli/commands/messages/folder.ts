@@ -5,7 +5,6 @@ import { PersonalClient } from '../../../client/rpc/personal-client.js';
 import { conversationOf, shownName, whoHelp } from '../../arguments/target.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { namesOf } from '../../output/conversation-names.js';
-import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 
 const nameHelp = "the folder's name";
@@ -39,10 +38,7 @@ export function addFolderCommands(program: Command): void {
     .action(
       act(async (session, [name = '']) => {
         const id = await FolderClient.of((await session.loggedIn()).client).create(name);
-        session.output.print(
-          terminalOr(`The folder ${printable(name)} is ready.`, `You have the folder ${printable(name)}.`),
-          { folder_id: id },
-        );
+        session.output.print(`The folder ${printable(name)} is ready.`, { folder_id: id });
       }),
     );
 
@@ -106,10 +102,10 @@ export function addFolderCommands(program: Command): void {
         const { client } = await session.loggedIn();
         const conversationId = await conversationOf(client, who);
         await FolderClient.of(client).set(conversationId, '');
-        session.output.print(
-          terminalOr('The conversation is no longer in a folder.', 'It is in no folder now.'),
-          { conversation_id: conversationId, folder_id: null },
-        );
+        session.output.print('The conversation is no longer in a folder.', {
+          conversation_id: conversationId,
+          folder_id: null,
+        });
       }),
     );
 }

@@ -1,10 +1,9 @@
 import { printableLines } from '../../../client/display-text/printable-lines.js';
 import { printable } from '../../../client/display-text/printable.js';
+import { lostDetails } from '../../../client/rewind/lost-text.js';
 import { formatTarget, shownName } from '../../arguments/target.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { localTime } from '../../output/lines.js';
-import { lostDetailsLine } from '../../output/released-texts.js';
-import { terminalOr } from '../../output/terminal-or.js';
 import type { CliSession } from '../../session/session.js';
 
 type LostOptions = {
@@ -29,14 +28,14 @@ export async function handleLost(session: CliSession, { send, again, drop }: Los
   }
   if (drop !== undefined) {
     await lost.discard();
-    output.print(terminalOr(`Messages discarded: ${found.length}.`, `Dropped ${found.length}.`), {
+    output.print(`Messages discarded: ${found.length}.`, {
       dropped: found.map(({ clientMessageId }) => clientMessageId),
     });
     return;
   }
   if (send) output.note(`Messages sent again: ${await lost.resend()}.`);
   for (const one of lost.getSnapshot()) {
-    const details = lostDetailsLine(one);
+    const details = lostDetails(one);
     const line = `${localTime(one.createTime)}  ${shownName(formatTarget(one.target))}: ${printableLines(one.text)}`;
     output.print(details === '' ? line : `${line}\n  ${printable(details)}`, {
       client_message_id: one.clientMessageId,

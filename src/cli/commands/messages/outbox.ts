@@ -8,7 +8,6 @@ import { formatTarget, shownName } from '../../arguments/target.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { entryJson } from '../../json/chat-json.js';
 import { localTime, table } from '../../output/lines.js';
-import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 import { preview, sendAll, shownKey } from '../../session/outbox-sending.js';
 import { handleLost } from './outbox-lost.js';
@@ -44,15 +43,10 @@ export function addOutboxCommand(program: Command): void {
           const dropped = drop === 'all' ? allIn(outbox) : [find(outbox, drop)];
           for (const { key } of dropped) await outbox.drop(key);
           const maybe = dropped.some((one) => ('change' in one ? one.state !== 'refused' : one.tried))
-            ? terminalOr(' Some may already have been sent.', ' Some may have been sent already.')
+            ? ' Some may already have been sent.'
             : '';
           const told =
-            dropped.length === 0
-              ? terminalOr('The outbox is empty.', 'Nothing waits to be sent.')
-              : terminalOr(
-                  `Messages discarded: ${dropped.length}.${maybe}`,
-                  `Dropped ${dropped.length}.${maybe}`,
-                );
+            dropped.length === 0 ? 'The outbox is empty.' : `Messages discarded: ${dropped.length}.${maybe}`;
           session.output.print(told, { dropped: dropped.map(({ key }) => key) });
           return;
         }
@@ -133,6 +127,6 @@ function changeJson({ key, addTime, state, problem, change }: ChangeEntry): Reco
 
 function heading({ key, addTime, state, problem }: OutboxEntry | ChangeEntry): readonly string[] {
   const why = problem ? ` (${problem.reason})` : '';
-  const status = state === 'refused' ? terminalOr('rejected', 'refused') : terminalOr('waiting', 'waits');
+  const status = state === 'refused' ? 'rejected' : 'waiting';
   return [key.slice(0, shownKey), localTime(addTime), `${status}${why}`];
 }

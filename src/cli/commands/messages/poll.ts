@@ -16,7 +16,6 @@ import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { messageJson } from '../../json/chat-json.js';
 import { messageLine, sentLine } from '../../output/lines.js';
 import { optionLine } from '../../output/poll-lines.js';
-import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 import { confirmMentionOfAll, tellUnmentioned } from './mention-notes.js';
 import { sendOwn } from './own-message.js';
@@ -93,10 +92,7 @@ export function addPollCommands(program: Command): void {
         const { id, text } = findOption(content.options, typed, by);
         await client.changes.vote({ conversationId, seq, optionId: id, remove });
         const json = { conversation_id: conversationId, seq, option_id: id, text, removed: remove };
-        session.output.print(
-          `${remove ? terminalOr('Vote removed', 'Taken back') : 'Voted'}: ${printable(text)}`,
-          json,
-        );
+        session.output.print(`${remove ? 'Vote removed' : 'Voted'}: ${printable(text)}`, json);
       }),
     );
 

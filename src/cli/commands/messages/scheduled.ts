@@ -9,7 +9,6 @@ import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { iso } from '../../json/iso-time.js';
 import { namesOf } from '../../output/conversation-names.js';
 import { localTime, shortened, table } from '../../output/lines.js';
-import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 import { textToSend } from '../../session/text-input.js';
 import { sendTimeOf, withWholeTime } from '../../arguments/send-time.js';
@@ -89,10 +88,7 @@ export function addScheduledCommands(program: Command): void {
         const sendTime = time.toLowerCase() === 'now' ? 'now' : sendTimeOf(time, serverClock.time());
         const { client } = await session.loggedIn();
         const message = await ScheduledClient.of(client).update(id, { sendTime });
-        const when =
-          sendTime === 'now'
-            ? terminalOr('Sending now', 'On its way')
-            : `Scheduled for ${localTime(sendTime)}`;
+        const when = sendTime === 'now' ? 'Sending now' : `Scheduled for ${localTime(sendTime)}`;
         session.output.print(`${when}: ${shortened(printable(message.text), 60)}`, scheduledJson(message));
       }),
     );
@@ -111,7 +107,7 @@ export function addScheduledCommands(program: Command): void {
             'This message is no longer scheduled. It was already sent or canceled.',
           );
         }
-        session.output.print(terminalOr('Canceled.', 'Cancelled.'), { id, cancelled: true });
+        session.output.print('Canceled.', { id, cancelled: true });
       }),
     );
 }

@@ -26,7 +26,6 @@ import { searchHitJson } from '../../json/chat-json.js';
 import { iso } from '../../json/iso-time.js';
 import { namesOf } from '../../output/conversation-names.js';
 import { localTime, shortened, table } from '../../output/lines.js';
-import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 import type { CliSession } from '../../session/session.js';
 
@@ -175,7 +174,7 @@ function hitRow({ message, excerpt, unjoinedGroup }: SearchHit, name: string): r
     text.push(` (${pollState(message.content)}${votes.some(Boolean) ? `; votes: ${votes.join(', ')}` : ''})`);
   }
   return [
-    unjoinedGroup ? terminalOr(`${name} (not joined)`, name) : name,
+    unjoinedGroup ? `${name} (not joined)` : name,
     String(message.seq),
     localTime(message.createTime),
     `${sender}${urgencyNote(message)}${messageStateNote(message)}: ${text.join('')}`,

@@ -20,7 +20,6 @@ import { messageJson } from '../../json/chat-json.js';
 import { threadJson } from '../../json/threads-json.js';
 import { namesOf } from '../../output/conversation-names.js';
 import { lineBelow, messageLine, shortened, table } from '../../output/lines.js';
-import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 import type { CliSession } from '../../session/session.js';
 
@@ -75,18 +74,8 @@ export function addThreadCommands(program: Command): void {
     );
 
   for (const [name, leave, does, done] of [
-    [
-      'follow',
-      false,
-      'follow a thread to be notified of replies',
-      terminalOr('You are now following this thread.', 'You follow this thread.'),
-    ],
-    [
-      'leave',
-      true,
-      'stop following a thread',
-      terminalOr('You are no longer following this thread.', 'You no longer follow this thread.'),
-    ],
+    ['follow', false, 'follow a thread to be notified of replies', 'You are now following this thread.'],
+    ['leave', true, 'stop following a thread', 'You are no longer following this thread.'],
   ] as const) {
     named(name)
       .description(does)
@@ -110,10 +99,7 @@ export function addThreadCommands(program: Command): void {
         const name = await nameFrom(session, group, number);
         const { thread: found } = await client.threads.listAnswers({ ...name, pageSize: 1 });
         const root = await client.threads.setTitle({ ...name, threadSeq: found.seq, title: words.join(' ') });
-        const line =
-          root.title === undefined
-            ? terminalOr('Title removed.', 'It has no title now.')
-            : terminalOr(`Title set: ${printable(root.title)}`, `Its title is: ${printable(root.title)}`);
+        const line = root.title === undefined ? 'Title removed.' : `Title set: ${printable(root.title)}`;
         session.output.print(line, messageJson(root));
       }),
     );
@@ -140,14 +126,8 @@ export function addThreadCommands(program: Command): void {
         const { client } = await session.loggedIn();
         const name = await nameFrom(session, group, to ?? '0');
         const moved = await client.threads.move({ ...name, seq: Number(number) });
-        const place =
-          moved.threadSeq === undefined
-            ? terminalOr('the channel', 'the conversation')
-            : `thread ${moved.threadSeq}`;
-        session.output.print(
-          terminalOr(`Moved message ${moved.seq} to ${place}.`, `Number ${moved.seq} is in ${place} now.`),
-          messageJson(moved),
-        );
+        const place = moved.threadSeq === undefined ? 'the channel' : `thread ${moved.threadSeq}`;
+        session.output.print(`Moved message ${moved.seq} to ${place}.`, messageJson(moved));
       }),
     );
 }

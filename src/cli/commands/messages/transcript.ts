@@ -6,7 +6,6 @@ import { bound } from '../../arguments/period-bound.js';
 import { findTarget, whoHelp } from '../../arguments/target.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { writeParts } from '../../files/write-parts.js';
-import { releasedTranscriptWording } from '../../output/released-transcript-wording.js';
 import { act, examples, wantsJson } from '../../session/command.js';
 
 type Options = {
@@ -57,8 +56,7 @@ export function addTranscriptCommand(program: Command): void {
             : (await import('../../../client/transcript/transcript-document.js')).transcriptDocument;
         const { client, saved } = await session.loggedIn();
         const target = await findTarget(client, who);
-        const wording = releasedTranscriptWording;
-        const request = { target, since, until, format, reader: saved.username, wording };
+        const request = { target, since, until, format, reader: saved.username };
         await writeParts(to, (signal) => transcript(client, request, { signal }));
         if (to !== '-') session.output.print(`Saved ${printable(to)}.`, { path: to, format });
       }),

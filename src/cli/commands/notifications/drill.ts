@@ -1,6 +1,5 @@
 import type { Command } from 'commander';
 import { DrillClient } from '../../../client/rpc/drill-client.js';
-import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 
 export function addDrillCommand(program: Command): void {
@@ -12,12 +11,8 @@ export function addDrillCommand(program: Command): void {
       act(async (session) => {
         const answered = await DrillClient.of((await session.loggedIn()).client).answer();
         session.output.print(
-          answered
-            ? terminalOr('You responded to the drill.', 'You have answered the drill.')
-            : terminalOr('No drill is waiting for your response.', 'No drill is open for you.'),
-          {
-            answered,
-          },
+          answered ? 'You responded to the drill.' : 'No drill is waiting for your response.',
+          { answered },
         );
       }),
     );

@@ -7,7 +7,6 @@ import { duration } from '../../arguments/duration.js';
 import { findTarget, whoHelp } from '../../arguments/target.js';
 import { notificationsJson } from '../../json/chat-json.js';
 import { localTime } from '../../output/lines.js';
-import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 import type { CliSession } from '../../session/session.js';
 
@@ -32,12 +31,7 @@ export function addMuteCommands(program: Command): void {
           time === undefined ? { level } : { level, until: serverClock.time() + time };
         await client.setNotifications(conversation, notifications);
         const until = notifications.until === undefined ? '' : ` until ${localTime(notifications.until)}`;
-        const line = mentions
-          ? terminalOr(
-              `${who} is muted${until}, except for mentions.`,
-              `Only mentions in ${who} notify you${until}.`,
-            )
-          : `${who} is muted${until}.`;
+        const line = mentions ? `${who} is muted${until}, except for mentions.` : `${who} is muted${until}.`;
         session.output.print(`${line}${blockHint(session, who, conversation)}`, {
           conversation_id: conversation.id,
           notifications: notificationsJson(notifications),
@@ -55,7 +49,7 @@ export function addMuteCommands(program: Command): void {
         const { client } = await session.loggedIn();
         const conversation = await mutable(client, who);
         await client.setNotifications(conversation, undefined);
-        session.output.print(terminalOr(`${who} is no longer muted.`, `${who} notifies you as usual.`), {
+        session.output.print(`${who} is no longer muted.`, {
           conversation_id: conversation.id,
           notifications: null,
         });
@@ -71,8 +65,5 @@ async function mutable(client: ChatClient, who: string): Promise<Conversation> {
 /** For somebody who writes in groups only. */
 function blockHint({ output }: CliSession, who: string, { headSeq, group }: Conversation): string {
   if (headSeq > 0 || group) return '';
-  return terminalOr(
-    ` To also hide ${who}'s messages in channels: ${output.commandLine(`block ${shellWord(who)}`)}`,
-    ` To hide what ${who} writes in groups, too: ${output.commandLine(`block ${shellWord(who)}`)}`,
-  );
+  return ` To also hide ${who}'s messages in channels: ${output.commandLine(`block ${shellWord(who)}`)}`;
 }

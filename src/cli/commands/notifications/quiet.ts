@@ -17,7 +17,6 @@ import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { iso } from '../../json/iso-time.js';
 import { namesOf } from '../../output/conversation-names.js';
 import { localTime, table } from '../../output/lines.js';
-import { terminalOr } from '../../output/terminal-or.js';
 import { act, examples } from '../../session/command.js';
 import type { CliSession } from '../../session/session.js';
 
@@ -205,20 +204,12 @@ async function print(
   ];
   const names = await namesOf(client, conversations);
   const rows = [
-    [
-      'now',
-      end === undefined
-        ? terminalOr('notifications are on', 'not quiet')
-        : terminalOr(`notifications are paused until ${localTime(end)}`, `quiet until ${localTime(end)}`),
-    ],
-    [
-      terminalOr('quiet hours', 'each week'),
-      hours.length === 0 ? terminalOr('none', 'never quiet') : `${hoursText(hours)} (${timeZone})`,
-    ],
-    [terminalOr('exceptions', 'comes through'), through.length === 0 ? 'nothing' : through.join(', ')],
+    ['now', end === undefined ? 'notifications are on' : `notifications are paused until ${localTime(end)}`],
+    ['quiet hours', hours.length === 0 ? 'none' : `${hoursText(hours)} (${timeZone})`],
+    ['exceptions', through.length === 0 ? 'nothing' : through.join(', ')],
     ...conversations.map((one, i) => [
       `in ${one.conversationId === found?.id && !found.group ? found.title : (names[i] ?? '')}`,
-      one.hours.length === 0 ? terminalOr('no quiet hours', 'never quiet') : hoursText(one.hours),
+      one.hours.length === 0 ? 'no quiet hours' : hoursText(one.hours),
     ]),
   ];
   session.output.print(table(rows), {});

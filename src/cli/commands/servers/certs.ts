@@ -4,7 +4,6 @@ import { wholeNumber } from '../../arguments/whole-number.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { jsonLine } from '../../errors/json-line.js';
 import { table } from '../../output/lines.js';
-import { terminalOr } from '../../output/terminal-or.js';
 import { examples, wantsJson } from '../../session/command.js';
 import { addPublicCertsCommands } from './public-certs.js';
 
@@ -75,14 +74,8 @@ export function addCertsCommand(program: Command): void {
         const made = await folder.init((options.nodes ?? []).map(namesIn), options.days);
         const line =
           `${made.length + 1} certificates are in ${folder.path}.\n` +
-          terminalOr(
-            'Give each node its own .pem and .key files and a copy of ca.pem. Set their paths under "tls" in the node\'s configuration. Clients also need ca.pem.\n',
-            `Copy ca.pem and its own .pem and .key to each node, and name them under "tls" in its configuration. Clients need ca.pem.\n`,
-          ) +
-          terminalOr(
-            "Keep ca.key secret, and don't copy it to any node. Anyone who has it can impersonate a node.",
-            `Keep ca.key secret and on none of them: whoever has it can impersonate any node.`,
-          );
+          'Give each node its own .pem and .key files and a copy of ca.pem. Set their paths under "tls" in the node\'s configuration. Clients also need ca.pem.\n' +
+          "Keep ca.key secret, and don't copy it to any node. Anyone who has it can impersonate a node.";
         return { line, json: { authority: folder.authorityPath, nodes: made } };
       }),
     );

@@ -14,7 +14,6 @@ import { countFrom1 } from '../../arguments/whole-number.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { localTime, table } from '../../output/lines.js';
 import type { Output } from '../../output/output.js';
-import { terminalOr } from '../../output/terminal-or.js';
 import { withServerOptions } from '../../session/admin-session.js';
 import type { ServerOptions } from '../../session/admin-session.js';
 import { act, examples } from '../../session/command.js';
@@ -118,7 +117,7 @@ async function list(client: TokenClient, output: Output): Promise<void> {
   const text =
     rows.length > 0
       ? table([['id', 'expires', 'used', 'not started yet'], ...rows])
-      : terminalOr('The cluster has no active tokens.', 'The cluster has no token that still works.');
+      : 'The cluster has no active tokens.';
   output.print(text, { tokens: tokens.map(tokenJson) });
 }
 
@@ -126,17 +125,8 @@ async function revoke(client: TokenClient, output: Output, typed: string): Promi
   const id = await idOf(typed.trim());
   const { info } = await ask(async () => client.revokeJoinToken({ id }, { timeoutMs }));
   if (!info) throw new Error("the server's response has no token details");
-  const ended =
-    info.pendingNodes.length > 0
-      ? terminalOr(
-          `, so ${info.pendingNodes.join(', ')} can no longer join`,
-          `, and ${info.pendingNodes.join(', ')} will not be admitted`,
-        )
-      : '';
-  output.print(
-    terminalOr(`Revoked the token ${id}${ended}.`, `The token ${id} is revoked${ended}.`),
-    tokenJson(info),
-  );
+  const ended = info.pendingNodes.length > 0 ? `, so ${info.pendingNodes.join(', ')} can no longer join` : '';
+  output.print(`Revoked the token ${id}${ended}.`, tokenJson(info));
   if (info.uses > 0)
     output.note(
       `Nodes that already joined with this token stay in the cluster. To review them, run "${programName()} node list". If any other machine used the token, the cluster will lock it out by rotating the certificate authority (CA).`,

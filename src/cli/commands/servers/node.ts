@@ -12,7 +12,6 @@ import type {
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { jsonLine } from '../../errors/json-line.js';
 import { table } from '../../output/lines.js';
-import { terminalOr } from '../../output/terminal-or.js';
 import { openSocket, withServerOptions } from '../../session/admin-session.js';
 import type { ServerOptions } from '../../session/admin-session.js';
 import { examples } from '../../session/command.js';
@@ -34,11 +33,11 @@ function show(members: readonly MemberHealth[]): string {
     name || '(not started yet)',
     address,
     learner ? 'learner' : 'voter',
-    up ? 'up' : started ? 'down' : terminalOr('not started', 'waited for'),
+    up ? 'up' : started ? 'down' : 'not started',
     id,
   ]);
   return table(
-    [['node', 'Raft', 'kind', 'state', terminalOr('member ID', 'member id')], ...rows].map((row) =>
+    [['node', 'Raft', 'kind', 'state', 'member ID'], ...rows].map((row) =>
       row.map((cell) => printable(cell)),
     ),
   );
@@ -48,12 +47,7 @@ function show(members: readonly MemberHealth[]): string {
 async function unstarted(membership: MembershipChanges): Promise<string> {
   const waiting = (await membership.health()).filter(({ name }) => name === '');
   return waiting
-    .map(({ address }) =>
-      terminalOr(
-        ` To remove the member that has not started yet, use its address, ${address}.`,
-        ` One that has not started yet is: remove it by its address, ${address}.`,
-      ),
-    )
+    .map(({ address }) => ` To remove the member that has not started yet, use its address, ${address}.`)
     .join('');
 }
 
@@ -192,10 +186,8 @@ export function addNodeCommands(program: Command): void {
         if (managed) throw useJoin('');
         const member = await membership.add(id, address);
         const line =
-          terminalOr(
-            `${id} can now join. Add it to "peers" in every node's configuration, and start it with an empty data folder:\n`,
-            `${id} may join. Add it to "peers" in the configuration of every node, and start it with an empty folder:\n`,
-          ) + `  ${programName()} serve CONFIG.json --node-id ${id}`;
+          `${id} can now join. Add it to "peers" in every node's configuration, and start it with an empty data folder:\n` +
+          `  ${programName()} serve CONFIG.json --node-id ${id}`;
         return { line, json: { member } };
       }),
     );
@@ -259,10 +251,8 @@ export function addNodeCommands(program: Command): void {
         const note = removalAdvice(await membership.list(), setup);
         const member = await membership.replace(which, address);
         const line =
-          terminalOr(
-            `${which} can now be replaced. Start the new node with an empty data folder. It becomes a voting member once it has caught up:\n`,
-            `${which} can now be replaced. Start the new node with an empty folder; it votes once it has caught up:\n`,
-          ) + `  ${programName()} serve CONFIG.json --node-id ${which}`;
+          `${which} can now be replaced. Start the new node with an empty data folder. It becomes a voting member once it has caught up:\n` +
+          `  ${programName()} serve CONFIG.json --node-id ${which}`;
         const { readLocalConfig } = await import('../../../config/local-config.js');
         const records = readLocalConfig(request).dns
           ? `\nOnce it runs, replace the old machine's DNS records. "${programName()} node dns" lists the changes.`

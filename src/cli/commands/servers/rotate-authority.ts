@@ -8,7 +8,6 @@ import { printable } from '../../../client/display-text/printable.js';
 import { programName } from '../../../platform/text/program-name.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import type { Output } from '../../output/output.js';
-import { terminalOr } from '../../output/terminal-or.js';
 import { withServerOptions } from '../../session/admin-session.js';
 import type { ServerOptions } from '../../session/admin-session.js';
 import { act, examples } from '../../session/command.js';
@@ -50,10 +49,7 @@ async function rotate(client: Client<typeof AuthorityService>, output: Output): 
     if (refusal !== '') throw new CliError(exitStatus.refused, printable(refusal));
     const { fingerprint, members } = await followRotation(client, output, () => false);
     const nodes = printable(members.join(', '));
-    const line = terminalOr(
-      `Replaced the certificate authority (CA) on ${nodes}, and revoked all join tokens.`,
-      `The authority is replaced on ${nodes}, and all join tokens are revoked.`,
-    );
+    const line = `Replaced the certificate authority (CA) on ${nodes}, and revoked all join tokens.`;
     output.print(line, { fingerprint, members });
     output.note(
       `If a machine or disk was stolen, also run "${programName()} admin rotate-secrets" (docs/admin/security.md).`,

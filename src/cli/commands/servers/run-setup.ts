@@ -11,7 +11,6 @@ import { NodeSetup } from '../../../operations/setup/node-setup.js';
 import type { SetupOptions } from '../../../operations/setup/node-setup.js';
 import { SystemService } from '../../../operations/setup/system-service.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
-import { terminalOr } from '../../output/terminal-or.js';
 import type { CliSession } from '../../session/session.js';
 import { describeOwnRecords } from './own-records.js';
 import { createOwnerLink } from './owner-link.js';
@@ -37,17 +36,11 @@ export async function runInit(session: CliSession, flags: NodeFlags): Promise<vo
     if (link !== undefined) lines.push('Open this link to become the owner:', `  ${link}`);
     if (config.awaitRestore)
       lines.push(
-        terminalOr(
-          "The node won't accept requests until you restore a backup:",
-          'It serves once it has data:',
-        ),
+        "The node won't accept requests until you restore a backup:",
         `  ${programName()} restore FILE ${shellWord(setup.configPath)}`,
       );
     lines.push(
-      terminalOr(
-        'To add machines, create a token here, then run "join" on each machine:',
-        'To add machines, print a token here, and join on each of them:',
-      ),
+      'To add machines, create a token here, then run "join" on each machine:',
       `  ${programName()} node token${words}`,
       `  ${programName()} join TOKEN --address NAME${flags.dir === undefined ? '' : ' --dir FOLDER'}`,
     );
@@ -123,27 +116,16 @@ async function describe(
   lines.push(...dns.lines);
   if (acme && !config.dns)
     lines.push(
-      terminalOr(
-        `Point the DNS name ${acme.name} at this machine. The certificate is requested through port ${acme.httpPort}.`,
-        `Let ${acme.name} lead to this machine. The certificate is ordered through port ${acme.httpPort}.`,
-      ),
+      `Point the DNS name ${acme.name} at this machine. The certificate is requested through port ${acme.httpPort}.`,
     );
   else if (insecure && !tls && !acme)
-    lines.push(
-      terminalOr(
-        "The node's client ports don't use TLS, so others on the network can read the traffic.",
-        'Its ports for clients have no TLS, so others on the network can read that traffic.',
-      ),
-    );
+    lines.push("The node's client ports don't use TLS, so others on the network can read the traffic.");
   const { port, protocol } = new URL(url || `http://localhost:${webPort}`);
   const urlPort = Number(port) || (protocol === 'https:' ? 443 : 80);
   const isHidden = acme !== undefined && /^(localhost$|127\.|::1$)/.test(host);
   if (trustedProxies.length === 0 && (webPort !== urlPort || isHidden))
     lines.push(
-      terminalOr(
-        `The node listens on ${host}, port ${webPort}. If the public URL points somewhere else, run this command again with --host or --web-port.`,
-        `It listens on ${host}, port ${webPort}. If the URL does not lead there, run this again with --host or --web-port.`,
-      ),
+      `The node listens on ${host}, port ${webPort}. If the public URL points somewhere else, run this command again with --host or --web-port.`,
     );
   const asUser = setup.options.service ? 'runuser -u holdfast -- ' : '';
   if (!running) lines.push('Start it:', `  ${asUser}${programName()} serve ${shellWord(configPath)}`);

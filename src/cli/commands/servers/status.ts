@@ -10,9 +10,7 @@ import { statusJson } from '../../json/chat-json.js';
 import { backupScheduleLines } from '../../output/backup-lines.js';
 import { conditionLines } from '../../output/condition-lines.js';
 import { table } from '../../output/lines.js';
-import { keepReleasedStatusTexts } from '../../output/released-status-texts.js';
-import { faultToleranceLine } from '../../output/released-texts.js';
-import { terminalOr } from '../../output/terminal-or.js';
+import { faultTolerance } from '../../../client/display-text/fault-tolerance.js';
 import { withServerOptions } from '../../session/admin-session.js';
 import type { ServerOptions } from '../../session/admin-session.js';
 import { withManualPaths } from '../../errors/manual-paths.js';
@@ -36,7 +34,6 @@ function healthOf(node: ClusterNode): string {
   const [repairState] = (node.conditions ?? []).flatMap(({ id }) => repairStates[id] ?? []);
   if (repairState !== undefined) return repairState;
   if (node.diverged) return 'data differs';
-  if (node.fault === 'disk-failing') return terminalOr(faultNames[node.fault], 'disk fails');
   if (node.fault) return faultNames[node.fault];
   return node.unfit ? 'degraded' : health[node.health];
 }
@@ -66,21 +63,13 @@ function recovery({ nodes }: ClusterStatus): string {
   const voters = (some: readonly ClusterNode[]): number =>
     some.filter(({ role }) => role !== 'learner').length;
   if (nodes.some(({ health }) => health === 'healthy') || voters(answering) > voters(nodes) / 2) return '';
-  return terminalOr(
-    `\nBring the other nodes back online. If they are permanently lost, "${programName()} recover" rebuilds the cluster from a surviving node.`,
-    `\nBring the other nodes back. If they are lost for good, "${programName()} recover" makes a new cluster from a survivor.`,
-  );
+  return `\nBring the other nodes back online. If they are permanently lost, "${programName()} recover" rebuilds the cluster from a surviving node.`;
 }
 
 /** A further line if the nodes run different versions. */
 function upgrade(status: ClusterStatus): string {
   const isHalfDone = status.nodes.some((node) => versionMark(node, status) !== undefined);
-  return isHalfDone
-    ? terminalOr(
-        '\nThe nodes run different versions, so an upgrade is still in progress.',
-        '\nThe nodes run different versions: an upgrade is not finished.',
-      )
-    : '';
+  return isHalfDone ? '\nThe nodes run different versions, so an upgrade is still in progress.' : '';
 }
 
 /** A further line while the upgrade is on hold. */
@@ -111,29 +100,18 @@ function disks({ nodes }: ClusterStatus): string {
   const faulty = nodes.map(faultText).filter((text) => text !== undefined);
   return [
     ...faulty.map((text) => `\n${printable(text)}`),
-    ...checking.map(({ id }) =>
-      terminalOr(
-        `\n${printable(id)} is still checking its copies of files.`,
-        `\n${printable(id)} still checks its copies of files.`,
-      ),
-    ),
-    ...copying.map(({ id, missingFileBytes = 0 }) =>
-      terminalOr(
+    ...checking.map(({ id }) => `\n${printable(id)} is still checking its copies of files.`),
+    ...copying.map(
+      ({ id, missingFileBytes = 0 }) =>
         `\n${printable(id)} is still copying ${mebibytes(missingFileBytes)} of files.`,
-        `\n${printable(id)} still copies ${mebibytes(missingFileBytes)} of files.`,
-      ),
     ),
-    ...indexing.map(({ id, unindexedMessages = 0 }) =>
-      terminalOr(
+    ...indexing.map(
+      ({ id, unindexedMessages = 0 }) =>
         `\n${printable(id)} is still indexing ${unindexedMessages.toLocaleString('en-US')} older messages for search.`,
-        `\n${printable(id)} still reads ${unindexedMessages.toLocaleString('en-US')} older messages for its search index.`,
-      ),
     ),
-    ...full.map(({ id, diskFreeBytes = 0 }) =>
-      terminalOr(
+    ...full.map(
+      ({ id, diskFreeBytes = 0 }) =>
         `\nThe disk on ${printable(id)} is ${diskFreeBytes > 0 ? 'almost full' : 'full'} (${mebibytes(diskFreeBytes)} free). Uploads are rejected when less than 256 MiB is free.`,
-        `\nThe disk of ${printable(id)} is ${diskFreeBytes > 0 ? 'almost full' : 'full'}: ${mebibytes(diskFreeBytes)} are free. New files are refused below 256 MiB.`,
-      ),
     ),
   ].join('');
 }
@@ -145,12 +123,7 @@ function packed({ packs }: ClusterStatus): string {
     messages > 0
       ? `\n${messages.toLocaleString('en-US')} old messages are packed into ${mebibytes(bytes)}.`
       : '',
-    waiting > 0
-      ? terminalOr(
-          `\n${waiting.toLocaleString('en-US')} old messages are waiting to be packed.`,
-          `\n${waiting.toLocaleString('en-US')} old messages are still to be packed.`,
-        )
-      : '',
+    waiting > 0 ? `\n${waiting.toLocaleString('en-US')} old messages are waiting to be packed.` : '',
   ].join('');
 }
 
@@ -159,14 +132,8 @@ function differences({ nodes }: ClusterStatus): string {
   const differ = nodes.filter(({ diverged }) => diverged).map(({ id }) => printable(id));
   if (differ.length === 0) return '';
   if (differ.length === nodes.length)
-    return terminalOr(
-      '\netcd found that the nodes hold different data, so all writes are blocked. See docs/admin/failures.md.',
-      '\netcd has found that the data of the nodes differs, and nothing can be written: see docs/admin/failures.md.',
-    );
-  return terminalOr(
-    `\nThe data on ${differ.join(' and ')} differs from the other nodes. Check the machine for faults, then start the node. It will repair its data automatically.`,
-    `\nThe data of ${differ.join(' and ')} differs from that of the other nodes: check the machine, and start the node so that it repairs itself.`,
-  );
+    return '\netcd found that the nodes hold different data, so all writes are blocked. See docs/admin/failures.md.';
+  return `\nThe data on ${differ.join(' and ')} differs from the other nodes. Check the machine for faults, then start the node. It will repair its data automatically.`;
 }
 
 function maintenanceLines({ nodes }: ClusterStatus): string[] {
@@ -188,9 +155,8 @@ folder.
     .action(
       act<ServerOptions>(async (session, _, options) => {
         const status = await readStatus(session, options);
-        keepReleasedStatusTexts();
         const head = ['node', 'role', 'health', 'gRPC', 'web', 'Raft', 'version', 'revision', 'database'];
-        const lines = `${table([head, ...status.nodes.map((node) => row(node, status))])}\n${faultToleranceLine(status)}${recovery(status)}${upgrade(status)}${upgradeHold(status)}${packed(status)}${disks(status)}${differences(status)}`;
+        const lines = `${table([head, ...status.nodes.map((node) => row(node, status))])}\n${faultTolerance(status)}${recovery(status)}${upgrade(status)}${upgradeHold(status)}${packed(status)}${disks(status)}${differences(status)}`;
         const warnings = status.nodes
           .flatMap((node) => nodeWarnings({ ...node, conditions: [] }))
           .map((text) => printable(text));
@@ -203,7 +169,7 @@ folder.
             ...backupScheduleLines(status.backupSchedule),
             ...siteLines(status),
           ]
-            .map((text) => terminalOr(withManualPaths(text), text))
+            .map((text) => withManualPaths(text))
             .join('\n'),
           statusJson(status),
         );

@@ -193,8 +193,8 @@ export const mutants: readonly Mutant[] = [
     edits: [
       {
         file: 'chat/writer/commit-queue.js',
-        find: 'import { WriterFairness } from',
-        replace: "import { putMessage } from '../message-log/message-log.js'; import { WriterFairness } from",
+        find: 'import { RecentMessages } from',
+        replace: "import { putMessage } from '../message-log/message-log.js'; import { RecentMessages } from",
       },
       {
         file: 'chat/writer/commit-queue.js',

@@ -66,7 +66,7 @@ it('a person can resolve a stopped alert, which is then forgotten', async () => 
   const { chat, store, caller, ann, ben, send, pass, listed, lastPage } = await startIntegrationWorld();
   await send('trigger', 'db1');
   await chat.urgent.cancel(ann, await lastPage());
-  await chat.urgent.resolveByHand(ben, await lastPage());
+  await chat.urgent.resolve(ben, await lastPage());
   expect(await listed()).toEqual([]);
   await pass(9 * day);
   expect(await store.count(alertTables.post.range(caller.accountId))).toBe(0);

@@ -33,7 +33,7 @@ it.each([8, 9])('texts, escalates and takes every kind of answer (schema %i)', a
   await chat.pagingCallbacks.smsReceived(address, prompt.replace(/\D/g, ''));
   expect((await chat.urgent.get(cat, first)).urgent).toMatchObject({ state: 'acknowledged', endedBy: 'cat' });
   await chat.urgent.snooze(dan, { ...first, requestId: 'r' }, 600);
-  expect((await chat.urgent.resolveByHand(cat, first)).content).toMatchObject({ state: 'resolved' });
+  expect((await chat.urgent.resolve(cat, first)).content).toMatchObject({ state: 'resolved' });
 });
 
 it('lets the person on call join the channel, and acknowledge by a link', async () => {

@@ -171,7 +171,7 @@ it("a body that can't be understood pages once while it rings, as text and witho
   expect(await texts()).toEqual([expect.stringContaining('db1'), expect.stringContaining('db2')]);
   expect((await texts()).join()).not.toMatch(/abc|hunter|pw9|zzz|hf1_/);
   expect((await chat.urgent.get(ann, await lastPage())).message.mentions ?? []).toEqual([]);
-  await chat.urgent.resolveByHand(ben, await lastPage());
+  await chat.urgent.resolve(ben, await lastPage());
   await post([]).catch(() => undefined);
   expect(await states()).toEqual(['resolved', 'open']);
   expect(await chat.integrations.list(ann)).toMatchObject([

@@ -13,7 +13,6 @@ import { isTeamReservation } from '../people/team-reservation.js';
 import { foldUsername, validateAnyName } from '../people/username.js';
 import { read, readRow } from '../store-access/read-rows.js';
 import { tables } from '../tables/tables.js';
-import { requireSchema } from '../store-access/schema.js';
 import type { RowOf } from '../tables/table.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 
@@ -92,7 +91,6 @@ export class BlockStore {
    */
   private async find(caller: Caller, username: string): Promise<string> {
     const { store } = this.context;
-    await requireSchema(store, tables.block.sinceSchema);
     validateAnyName(username);
     await callerProfile(store, caller.accountId);
     const account = await readRow(store, tables.account.at(foldUsername(username)));

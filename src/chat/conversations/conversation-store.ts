@@ -27,7 +27,6 @@ import { readIn } from '../tables/group-tables.js';
 import { isReadable, readableUpTo } from '../tables/readable-ranges.js';
 import type { EntryRecord } from '../tables/tables.js';
 import { tables } from '../tables/tables.js';
-import { firstSchemaWith, requireGroups, requireSchema } from '../store-access/schema.js';
 import { transact } from '../store-access/transaction.js';
 import type { ThreadReaders } from '../threads/thread-readers.js';
 import { readNews } from '../threads/thread-scans.js';
@@ -139,7 +138,6 @@ export class ConversationStore {
   ): Promise<void> {
     const { store } = this.context;
     const { conversationId: id, peerId } = await this.directory.resolve(caller, request);
-    await requireGroups(store);
     if (peerId !== undefined) await this.directory.open(caller, peerId);
     const { notifications } = request;
     // For default settings, store the time of the change, so that subscribers notice it.
@@ -156,7 +154,6 @@ export class ConversationStore {
    */
   async markUnread(caller: Caller, id: string): Promise<void> {
     checkConversationId(id);
-    await requireSchema(this.context.store, 3);
     await this.changeEntry(caller.accountId, id, async () => {
       const access = await this.accesses.require(caller, id);
       return { marked: 'unread', markedAt: markPoint(access) };
@@ -166,7 +163,6 @@ export class ConversationStore {
   /** Counts the messages from `seq` on as unread, without moving the read cursor. Throws UPGRADE_UNFINISHED. */
   async markUnreadFrom(caller: Caller, id: string, seq: number): Promise<void> {
     checkConversationId(id);
-    await requireSchema(this.context.store, firstSchemaWith.unreadFrom);
     await this.changeEntry(caller.accountId, id, async (before) => {
       const access = await this.accesses.require(caller, id);
       if (seq < 1 || seq > access.head.seq || !isReadable(access.readable, seq))
@@ -185,9 +181,8 @@ export class ConversationStore {
 
   /** Pins or archives the conversation, or puts it back. Throws UPGRADE_UNFINISHED. */
   async setSection(caller: Caller, id: string, section: Section): Promise<void> {
-    const { store, now } = this.context;
+    const { now } = this.context;
     checkConversationId(id);
-    await requireSchema(store, firstSchemaWith.sections);
     await this.changeEntry(caller.accountId, id, async (before) => {
       await this.accesses.require(caller, id);
       return movedTo(section, before, now());

@@ -15,7 +15,6 @@ import type { Admission } from '../tables/service-tables.js';
 import { staffReader } from '../service/staff-reader.js';
 import type { Actor } from '../service/staff.js';
 import { isSuspended } from '../service/suspension.js';
-import { firstSchemaWith, requireSchema } from '../store-access/schema.js';
 import { changeGroup } from '../writer/change-group.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 import type { GroupMembers } from './group-members.js';
@@ -43,7 +42,6 @@ export class GroupAdmissions {
   ): Promise<readonly Admission[]> {
     const { store } = this.context;
     await staffReader(store, actor).read([]);
-    await requireSchema(store, firstSchemaWith.serviceSetup);
     if (names.length > maxSelectedGroups) throw new ChatError('SELECTED_GROUPS_TOO_MANY');
     const selected = new Map<string, Admission>();
     for (const name of names) {

@@ -22,7 +22,6 @@ import { readRow } from '../store-access/read-rows.js';
 import type { MemberRecord } from '../tables/group-tables.js';
 import { closedAt, openedAt } from '../tables/readable-ranges.js';
 import { tables } from '../tables/tables.js';
-import { firstSchemaWith, requireGroups, requireSchema } from '../store-access/schema.js';
 import type { UnfinishedTasks } from '../tasks/unfinished-tasks.js';
 import { changeGroup } from '../writer/change-group.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
@@ -77,10 +76,7 @@ export class GroupStore {
     const { context, members } = this.parts;
     requireMember(caller);
     assertNotSilenced(caller);
-    await requireGroups(context.store);
     if (!/^[\x21-\x7e]{0,64}$/.test(request.clientGroupId)) throw new ChatError('CLIENT_GROUP_ID_INVALID');
-    if (request.topics) await requireSchema(context.store, tables.thread.sinceSchema);
-    if (request.preview) await requireSchema(context.store, firstSchemaWith.groupPreviews);
     if (request.unnamed && isPrivateTalk(newGroup({ ...request, title: request.title || '…' }, 1, 0)))
       return this.openUnnamed(caller, request);
     // Validate the settings before writing anything.
@@ -115,17 +111,13 @@ export class GroupStore {
   }
 
   async update(caller: Caller, request: UpdateGroupRequest): Promise<Conversation> {
-    const { context, writers, usernames, accesses, handles, attachments } = this.parts;
+    const { writers, usernames, accesses, handles, attachments } = this.parts;
     assertNotSilenced(caller);
     const { conversationId: id, handle } = request;
     await this.requireGroup(id);
     if (handle || request.join === 'open') requireOrdinaryGroup(id);
-    if (request.readReceipts) await requireSchema(context.store, 3);
-    if (request.topics) await requireSchema(context.store, tables.thread.sinceSchema);
-    if (request.preview) await requireSchema(context.store, firstSchemaWith.groupPreviews);
     validateTexts(request);
     validateRetention(request.retentionDays);
-    if (request.retentionDays || request.picture !== undefined) await requireSchema(context.store, 3);
     const { accountId } = caller;
     const actor = await usernames.writer(caller);
     if (request.picture) {
@@ -214,10 +206,9 @@ export class GroupStore {
    * begin with its words. With `conversationId`, lists only that group, if it is open.
    */
   async list(caller: Caller, request: ListGroupsRequest): Promise<Page<GroupSummary>> {
-    const { context, openGroups } = this.parts;
+    const { openGroups } = this.parts;
     const { text = '', conversationId = '' } = request;
     requireMember(caller);
-    await requireGroups(context.store);
     if (conversationId !== '') return openGroups.withId(caller, conversationId);
     return text === ''
       ? openGroups.matching(caller, request)
@@ -225,8 +216,7 @@ export class GroupStore {
   }
 
   async join(caller: Caller, target: JoinTarget | undefined): Promise<Conversation> {
-    const { context, handles, members, invitations } = this.parts;
-    await requireGroups(context.store);
+    const { handles, members, invitations } = this.parts;
     if (!target) throw new ChatError('TARGET_MISSING');
     if ('invitation' in target) {
       const invitation = invitations.parse(target.invitation);
@@ -251,10 +241,9 @@ export class GroupStore {
   /** Adds people. For a direct conversation, creates a group of its members and the new people. */
   async addMembers(caller: Caller, request: AddMembersRequest): Promise<Conversation> {
     const { conversationId: id, usernames, clientGroupId = '' } = request;
-    const { conversations, members, context } = this.parts;
+    const { conversations, members } = this.parts;
     requireMember(caller);
     assertNotSilenced(caller);
-    await requireGroups(context.store);
     checkConversationId(id);
     if (usernames.length === 0) throw new ChatError('USERNAMES_MISSING');
     if (isGroupId(id)) {
@@ -315,7 +304,6 @@ export class GroupStore {
 
   /** `invitation`: a code or link, as in `join`. Throws INVITATION_ENDED. */
   async getInvitation(caller: Caller, invitation: string) {
-    await requireGroups(this.parts.context.store);
     return this.parts.invitations.get(caller, invitation);
   }
 
@@ -407,7 +395,6 @@ export class GroupStore {
 
   /** Throws GROUPS_NOT_READY, NOT_A_GROUP, or an error about the id. */
   private async requireGroup(id: string): Promise<void> {
-    await requireGroups(this.parts.context.store);
     checkConversationId(id);
     if (!isGroupId(id)) throw new ChatError('NOT_A_GROUP');
   }

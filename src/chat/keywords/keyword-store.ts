@@ -6,7 +6,6 @@ import { ChatError } from '../errors/chat-error.js';
 import { callerProfile, transactAs } from '../people/account-lookup.js';
 import { readRow } from '../store-access/read-rows.js';
 import { tables } from '../tables/tables.js';
-import { requireSchema } from '../store-access/schema.js';
 import type { RowOf } from '../tables/table.js';
 import { KeywordMatcher, noKeywords } from './keyword-matcher.js';
 
@@ -28,7 +27,6 @@ export class KeywordStore {
     if (Math.max(add.length, remove.length) > maxKeywords) throw new ChatError('KEYWORDS_TOO_MANY');
     const added = add.map((word) => word.trim());
     if (!added.every(isKeyword)) throw new ChatError('KEYWORD_INVALID');
-    await requireSchema(store, tables.keywords.sinceSchema);
     return transactAs(store, accountId, async (tx) => {
       const stored = await tx.readRow(tables.keywords.at(accountId));
       const byFolded = new Map((stored?.record.words ?? []).map((word) => [foldWords(word), word]));

@@ -5,7 +5,6 @@ import { findBotHome } from '../people/bot-homes.js';
 import { foldUsername } from '../people/username.js';
 import { read } from '../store-access/read-rows.js';
 import { tables } from '../tables/tables.js';
-import { firstSchemaWith, requireSchema } from '../store-access/schema.js';
 import { decodeGroupAccess } from './access.js';
 import { readEntryPages } from './conversation-entries.js';
 
@@ -22,7 +21,6 @@ export async function requireBotContact(
 ): Promise<void> {
   const bot = parties.find(({ username }) => isBot(username));
   if (!bot) return;
-  await requireSchema(store, firstSchemaWith.sharedBots);
   const person = parties.find(({ username }) => !isBot(username));
   if (person && (await shareGroup(store, bot, person))) return;
   if (person?.id === callerId && (await findBotHome(store, bot.id))?.available) return;

@@ -14,7 +14,6 @@ import type { InfoRecord } from '../tables/tables.js';
 import { tables } from '../tables/tables.js';
 import { optimistically } from '../store-access/optimistic.js';
 import { readRow } from '../store-access/read-rows.js';
-import { firstSchemaWith, requireSchema } from '../store-access/schema.js';
 import type { RowOf } from '../tables/table.js';
 import { requireBotContact } from './bot-contact.js';
 import { noEntry } from './conversation-entries.js';
@@ -76,7 +75,6 @@ export class DirectConversations {
     }
     if (caller.scope && caller.reach !== 'all') throw new ChatError('BOT_SCOPE_DENIED');
     validateAnyName(target.username);
-    if (isBot(target.username)) await requireSchema(this.context.store, firstSchemaWith.sharedBots);
     const folded = foldUsername(target.username);
     const { store } = this.context;
     const account = await readRow(store, tables.account.at(folded));

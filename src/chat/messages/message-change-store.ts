@@ -7,7 +7,6 @@ import type { IgnoredReactions } from '../blocking/ignored-reactions.js';
 import type { AmendmentDetails } from '../commits/messages/amendment.js';
 import { comparedText, markOf } from '../commits/messages/edit-marks.js';
 import { maxEdits } from '../commits/messages/log-commit-builder.js';
-import type { Edit } from '../commits/messages/message-operations.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { checkConversationId, isGroupId } from '../context/ids.js';
 import type {
@@ -38,7 +37,6 @@ import { readRow } from '../store-access/read-rows.js';
 import { isReadable } from '../tables/readable-ranges.js';
 import type { MessageRecord } from '../tables/tables.js';
 import { tables } from '../tables/tables.js';
-import { firstSchemaWith, hasSchema, requireSchema } from '../store-access/schema.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 import type { EditOperation } from '../writer/forwarding/operation.js';
 import { botButtons } from './bot-buttons.js';
@@ -84,7 +82,7 @@ export class MessageChangeStore {
     checkEncryption(id, request);
     const content =
       request.content?.type === 'buttons'
-        ? await botButtons(this.context.store, await this.usernames.of(caller.accountId), request.content)
+        ? botButtons(await this.usernames.of(caller.accountId), request.content)
         : request.content;
     if (content?.type === 'urgent') throw new ChatError('CONTENT_INVALID');
     if (content) checkContent(content);
@@ -99,35 +97,31 @@ export class MessageChangeStore {
       : { mentioned: [] };
     const marked = content?.type === 'buttons' ? JSON.stringify([text, content]) : comparedText(id, text);
     const mark = markOf(clientEditId, marked);
-    const typed = await this.storesContent();
     return this.rewrite(caller, id, {
       type: 'edit',
       sender,
       seq,
       text,
       content,
-      typed,
       mark,
       base,
       membersVersion: encrypted?.membersVersion,
       usesReserve: request.usesReserve,
       ...mentions,
-      ...(isBot(sender.folded) && (await this.holdOn(id, seq))),
+      isHeld: isBot(sender.folded) && (await this.isHeld(id, seq)),
     });
   }
 
-  private async holdOn(id: string, seq: number): Promise<Pick<Edit, 'hold'>> {
+  private async isHeld(id: string, seq: number): Promise<boolean> {
     const { store } = this.context;
     const isHeld = await (await LegalHoldList.read(store)).inConversation(store, id);
     const message = isHeld && (await readRow(store, tables.message.at(id, seq)));
-    if (!message || !isHeld(message.record.sender)) return {};
-    return { hold: (await hasSchema(store, firstSchemaWith.longEditHistories)) ? 'unlimited' : 'limited' };
+    return Boolean(message && isHeld(message.record.sender));
   }
 
   /** Ends the voting. For the poll's author, and for a group's moderators. */
   async closePoll(caller: Caller, { conversationId: id, seq }: MessageRequest): Promise<Message> {
     const sender = await this.writerIn(caller, id);
-    await requireSchema(this.context.store, firstSchemaWith.content);
     return this.rewrite(caller, id, { type: 'closePoll', sender, seq });
   }
 
@@ -139,8 +133,6 @@ export class MessageChangeStore {
     assertNotSilenced(caller);
     const { conversationId: id, seq, details } = request;
     const sender = await this.writerIn(caller, id);
-    // Older nodes know neither this operation nor the fields that it stores.
-    await requireSchema(this.context.store, firstSchemaWith.amendments);
     return this.rewrite(caller, id, { type: 'amend', sender, seq, details });
   }
 
@@ -196,8 +188,7 @@ export class MessageChangeStore {
     // A reaction can be taken back after its emoji was removed.
     if (name !== undefined && !remove && !(await this.isShortcode(name)))
       throw new ChatError('EMOJI_INVALID');
-    const typed = isVoteKey(emoji) && (await this.storesContent());
-    await this.writers.get(id).toggle({ type: 'react', sender, seq, emoji, remove, typed });
+    await this.writers.get(id).toggle({ type: 'react', sender, seq, emoji, remove });
   }
 
   /** Chooses an option of a poll, or takes that back with `remove`. Repeating the call changes nothing. */
@@ -208,8 +199,7 @@ export class MessageChangeStore {
     const { conversationId: id, seq, optionId, remove } = request;
     if (!remove) assertNotSilenced(caller);
     const sender = await this.writerIn(caller, id);
-    const typed = await this.storesContent();
-    await this.writers.get(id).toggle({ type: 'vote', sender, seq, optionId, remove, typed });
+    await this.writers.get(id).toggle({ type: 'vote', sender, seq, optionId, remove });
   }
 
   /** The people who have reacted with this emoji, earliest first. */
@@ -368,13 +358,8 @@ export class MessageChangeStore {
     return message?.files !== undefined;
   }
 
-  private async storesContent(): Promise<boolean> {
-    return hasSchema(this.context.store, firstSchemaWith.content);
-  }
-
   private async writerIn(caller: Caller, id: string): Promise<Writer> {
     checkConversationId(id);
-    await requireSchema(this.context.store, 3);
     return isGroupId(id) ? this.usernames.writer(caller) : { accountId: caller.accountId, folded: '' };
   }
 }

@@ -28,10 +28,8 @@ import { isReadable, readableFrom, readableUpTo } from '../tables/readable-range
 import { isAside } from '../tables/sender-blocks.js';
 import type { InfoRecord } from '../tables/tables.js';
 import { LegalHoldList } from '../service/legal-hold-list.js';
-import { firstSchemaWith, hasSchema, requireSchema } from '../store-access/schema.js';
 import { tables } from '../tables/tables.js';
 import type { ThreadedPages } from '../threads/threaded-pages.js';
-import { schemaForThreads } from '../threads/threads.js';
 import { unreadPosition } from '../unread/unread-list.js';
 import type { UnreadList } from '../unread/unread-list.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
@@ -138,13 +136,11 @@ export class MessageStore {
   ): Promise<Message> {
     const { accountId } = caller;
     const { conversationId, peerId = request.peerId } = resolved;
-    const { clientMessageId, knownSeq, limit, turn, replyTo = 0, quietly = false, fileIds = [] } = request;
-    const isPlain = replyTo === 0 && !request.forward && fileIds.length === 0;
-    if (!isPlain) await requireSchema(this.context.store, 3);
+    const { clientMessageId, knownSeq, limit, turn, replyTo = 0, quietly = false } = request;
     const place = await this.placeOf(conversationId, request);
     const buttons =
       request.content?.type === 'buttons'
-        ? await botButtons(this.context.store, await this.usernames.of(accountId), request.content)
+        ? botButtons(await this.usernames.of(accountId), request.content)
         : undefined;
     const content = await this.contentOf(caller, conversationId, request);
     const isGroup = isGroupId(conversationId);
@@ -213,7 +209,6 @@ export class MessageStore {
     if (thread === 0 && title === '') return { alsoToGroup };
     if (thread > 0 && title !== '') throw new ChatError('THREAD_TITLE_OF_ANSWER');
     if (title !== '' && !isGroupId(id)) throw new ChatError('NOT_A_GROUP');
-    await requireSchema(this.context.store, schemaForThreads(id));
     return { thread, alsoToGroup, title };
   }
 
@@ -225,8 +220,7 @@ export class MessageStore {
   ) {
     const { accountId } = caller;
     const text = encrypted?.ciphertext ?? plain;
-    if (replacesText(content) && (await hasSchema(this.context.store, firstSchemaWith.content)))
-      return { text, content: newContent(content) };
+    if (replacesText(content)) return { text, content: newContent(content) };
     if (!forward && fileIds.length === 0) return { text };
     if (!forward) {
       try {

@@ -3,7 +3,6 @@ import { StoreError } from '../../storage/kv/store-error.js';
 import type { Store } from '../../storage/kv/store.js';
 import { UnreadablePack } from '../errors/unreadable-pack.js';
 import { readRange } from '../store-access/read-all.js';
-import { hasSchema } from '../store-access/schema.js';
 import { tables } from '../tables/tables.js';
 import { PackFence } from './pack-fence.js';
 import type { PackFiles } from './pack-files.js';
@@ -50,7 +49,7 @@ export class ConversationPacker {
     const { id, packed } = this;
     const { store, rest } = this.dependencies;
     if (this.upTo > packed || (await this.firstInStore(1, packed)) !== undefined) return true;
-    if (this.upTo === 0 || !(await hasSchema(store, packTables.index.sinceSchema))) return false;
+    if (this.upTo === 0) return false;
     const mark = (await readMark(store, id))?.record ?? emptyMark;
     if (mark.cleared.length > 0) return true;
     for (const axis of ['seq', 'turn'] as const) {
@@ -65,11 +64,7 @@ export class ConversationPacker {
 
   /** Returns false if a pack could not be written because something has changed meanwhile. */
   async run(): Promise<boolean> {
-    const { store } = this.dependencies;
-    const hasSideRows = await hasSchema(store, packTables.index.sinceSchema);
-    const isComplete = await (hasSideRows
-      ? this.packAll()
-      : this.writePacks(await this.dueByMessages(1, this.upTo)));
+    const isComplete = await this.packAll();
     if (this.failure) throw this.failure;
     return isComplete && this.isDone;
   }
@@ -107,24 +102,24 @@ export class ConversationPacker {
   /** Returns false if the visit has to end. */
   private async writePacks(
     numbers: readonly number[],
-    changesOf?: (number: number) => SideChanges,
+    changesOf: (number: number) => SideChanges,
   ): Promise<boolean> {
     for (const number of [...new Set(numbers)].sort((a, b) => a - b)) {
-      const changes = changesOf?.(number);
+      const changes = changesOf(number);
       if (await this.write(number, changes)) continue;
       this.isDone = false;
       // Packs have no gaps.
       const grows = this.upTo > this.packed && number >= packOf(messageSeries, this.packed + 1);
-      if (grows || changes?.fence.isLost) return false;
+      if (grows || changes.fence.isLost) return false;
     }
     return true;
   }
 
-  private async write(number: number, changes: SideChanges | undefined): Promise<boolean> {
+  private async write(number: number, changes: SideChanges): Promise<boolean> {
     const { write, rest } = this.dependencies;
-    const side = changes && new SideUpdate(changes, rest);
+    const side = new SideUpdate(changes, rest);
     try {
-      return await (side && changes.axis === 'turn' ? this.writeTurns(number, side) : write(number, side));
+      return await (changes.axis === 'turn' ? this.writeTurns(number, side) : write(number, side));
     } catch (error) {
       if (!(error instanceof UnreadablePack)) throw error;
       this.failure ??= error;

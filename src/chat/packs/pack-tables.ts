@@ -70,7 +70,6 @@ export const packTables = {
       hashes: bytes,
       restored: flag,
     }),
-    sinceSchema: 4,
     backup: 'lasting',
   }),
   /** Tells the feed which deletions of the same revision are the packer's (pack-fence.ts). Before all other rows of packs, so that the deletion of a conversation stops the packer first. */
@@ -89,31 +88,26 @@ export const packTables = {
       cleared: listOf(text),
       lastTombstone: number,
     }),
-    sinceSchema: 6,
   }),
   index: defineTable({
     key: keyIn.conversation<[axis: Axis, number: number]>('lr'),
     record: defineRecord<IndexRecord>('index of a pack', 1, { blocks: bytes, filter: bytes, restored: flag }),
-    sinceSchema: 6,
     backup: 'lasting',
   }),
   /** The ranges of side rows that one commit has deleted (tombstones.ts). */
   rangeTombstone: defineTable({
     key: keyIn.conversation<[number: number]>('lv'),
     record: defineRecord<{ readonly ranges: Uint8Array }>('range tombstone', 1, { ranges: bytes }),
-    sinceSchema: 6,
   }),
   loose: defineTable({
     key: keyIn.conversation<[fileId: string]>('ll'),
     record: defineRecord<LooseRecord>('loose pack', 1, { size: number, time: number }),
-    sinceSchema: 4,
     backup: false,
   }),
   /** The rows of old uploads (upload-block.ts). Backups have the rows themselves, each chunk with its content. */
   uploads: defineTable({
     key: keyIn.file<[lastId: string]>('m'),
     record: defineRecord<{ readonly block: Uint8Array }>('block of uploads', 1, { block: bytes }),
-    sinceSchema: 7,
     backup: false,
   }),
   /** The import during which messages may be packed (packable-import.ts). */

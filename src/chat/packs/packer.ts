@@ -7,7 +7,6 @@ import type { ChatContext } from '../context/chat-context.js';
 import { confirmedTime } from '../context/confirmed-time.js';
 import { isOfOneConversation } from '../errors/unreadable-pack.js';
 import { withConfirmedReads } from '../store-access/confirmed-reads.js';
-import { hasSchema } from '../store-access/schema.js';
 import { conversationIds } from '../store-access/conversation-ids.js';
 import { readRow } from '../store-access/read-rows.js';
 import { ConversationPacker } from './conversation-packer.js';
@@ -206,7 +205,7 @@ export class Packer {
     const importing = await readImport(store);
     await this.lookAtSpace();
     this.pace.begin();
-    return importing !== 'closed' && (await hasSchema(store, packTables.pack.sinceSchema));
+    return importing !== 'closed';
   }
 
   private async lookAtSpace(): Promise<void> {

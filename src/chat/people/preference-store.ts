@@ -2,7 +2,6 @@ import type { Layout, Preferences } from '../../model/layout.js';
 import type { Store } from '../../storage/kv/store.js';
 import type { Caller } from '../context/types.js';
 import { readRow } from '../store-access/read-rows.js';
-import { firstSchemaWith, requireSchema } from '../store-access/schema.js';
 import { preferencesOf } from '../tables/preference-tables.js';
 import { tables } from '../tables/tables.js';
 import { transactAs } from './account-lookup.js';
@@ -18,8 +17,6 @@ export class PreferenceStore {
   /** Undefined: the service's default. */
   async setLayout({ accountId }: Caller, layout: Layout | undefined): Promise<void> {
     const { store } = this;
-    await requireSchema(store, tables.preferences.sinceSchema);
-    if (layout === 'standard') await requireSchema(store, firstSchemaWith.standardLayout);
     await transactAs(store, accountId, (tx) =>
       tx.put(tables.preferences.at(accountId), { layout: layout ?? '' }),
     );

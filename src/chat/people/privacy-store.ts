@@ -2,7 +2,6 @@ import { LoadingCache } from '../concurrency/loading-cache.js';
 import type { ChatContext } from '../context/chat-context.js';
 import type { Caller, Privacy } from '../context/types.js';
 import { optimistically } from '../store-access/optimistic.js';
-import { requireSchema } from '../store-access/schema.js';
 import { tryTransact } from '../store-access/transaction.js';
 import type { AccountRecord } from '../tables/account-tables.js';
 import { callerAccount, readAccounts } from './account-lookup.js';
@@ -31,7 +30,6 @@ export class PrivacyStore {
     { hidePresence, hideTyping, hideReading }: { readonly [K in keyof Privacy]?: Privacy[K] | undefined },
   ): Promise<Privacy> {
     const { store } = this.context;
-    await requireSchema(store, 3);
     return optimistically(async () => {
       const { account } = await callerAccount(store, accountId);
       const before = account.record;

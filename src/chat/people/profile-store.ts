@@ -7,9 +7,7 @@ import type { Caller, Page, Profile, Time } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
 import { maxPageSize } from '../pagination/pagination.js';
 import type { ScanLimiter } from '../pagination/scan-limiter.js';
-import { firstSchemaWith, hasSchema, requireSchema } from '../store-access/schema.js';
 import { transact } from '../store-access/transaction.js';
-import { hasProfileDetails } from '../tables/account-tables.js';
 import type { AccountRecord } from '../tables/account-tables.js';
 import { callerAccount, profileView, readAccounts, seenBy } from './account-lookup.js';
 import type { Reader } from './account-lookup.js';
@@ -62,15 +60,13 @@ export class ProfileStore {
     // Silenced people can't publish new texts, but can remove their own.
     if (publishes) assertNotSilenced(caller);
     const wanted = fieldsOf(change, now());
-    await requireSchema(store, 3);
-    const mayFill = isTimeZone(defaultTimeZone) && (await hasSchema(store, firstSchemaWith.profileDetails));
+    const mayFill = isTimeZone(defaultTimeZone);
     if (picture) await this.attachments.attachPicture({ accountId }, ownPicture(accountId), picture);
     return transact(store, async (tx) => {
       const { account } = await callerAccount(store, accountId);
       const changed = { ...account.record, ...wanted };
       const fills = mayFill && changed.timeZone === '' && !changed.hidesTimeZone;
       const record = fills ? { ...changed, timeZone: defaultTimeZone } : changed;
-      if (hasProfileDetails(record)) await requireSchema(store, firstSchemaWith.profileDetails);
       const fields = Object.keys(wanted) as (keyof AccountRecord)[];
       const replaces = fields.some((field) => record[field] !== account.record[field]);
       if (replaces || fills) tx.replace(account, record, { erase: replaces });

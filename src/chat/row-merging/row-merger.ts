@@ -9,13 +9,11 @@ import type { ChatContext } from '../context/chat-context.js';
 import { withConfirmedReads } from '../store-access/confirmed-reads.js';
 import { conversationIds } from '../store-access/conversation-ids.js';
 import type { PackingOptions } from '../packs/packing-options.js';
-import { packTables } from '../packs/pack-tables.js';
 import { uploadAge, uploadMerges } from '../packs/upload-merges.js';
 import type { OldUpload } from '../packs/upload-merges.js';
 import { tables } from '../tables/tables.js';
 import { importUnfinished } from '../store-access/import-state.js';
 import { read, readRowPages } from '../store-access/read-rows.js';
-import { hasSchema } from '../store-access/schema.js';
 import { changeMerges } from './change-merges.js';
 import { positionMerges } from './position-merges.js';
 
@@ -74,12 +72,7 @@ export class RowMerger {
   /** Merges all that is due. Rows that change meanwhile wait for the next round. Throws StoreError. */
   async round(): Promise<JobResult> {
     const { store } = this.context;
-    if (
-      !this.mayWork() ||
-      !(await hasSchema(store, tables.mergedPositions.sinceSchema)) ||
-      (await importUnfinished(store))
-    )
-      return 'skipped';
+    if (!this.mayWork() || (await importUnfinished(store))) return 'skipped';
     let damage: StoreError | undefined;
     for await (const commits of this.partitions()) {
       try {
@@ -107,7 +100,6 @@ export class RowMerger {
       for (const [i, id] of ids.entries())
         if (rows[i]?.length === minPositions) yield positionMerges(confirmed, id);
     }
-    if (!(await hasSchema(store, packTables.uploads.sinceSchema))) return;
     const age = (await this.options.isShort?.()) ? urgentUploadAge : uploadAge;
     yield uploadMerges(confirmed, { usedBefore: this.context.now() - age, prepare: this.prepareUploads });
   }

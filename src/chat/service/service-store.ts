@@ -4,7 +4,6 @@ import { requireFinished } from '../store-access/import-state.js';
 import { optimistically } from '../store-access/optimistic.js';
 import { read } from '../store-access/read-rows.js';
 import type { Results } from '../store-access/read-rows.js';
-import { requireSchema } from '../store-access/schema.js';
 import { transact } from '../store-access/transaction.js';
 import { partitions } from '../tables/partitions.js';
 import type { RowRef } from '../tables/table.js';
@@ -44,7 +43,6 @@ export class ServiceStore {
 
   /** Throws UPGRADE_UNFINISHED, IMPORT_UNFINISHED or any error of `apply`. Nothing was changed then. */
   async change<T, const Reads extends RowRefs = []>(change: ServiceChange<Reads, T>): Promise<T> {
-    await requireSchema(this.context.store, 3);
     return this.turns.run(async () => {
       for (;;) {
         const done = await optimistically(async () => this.attempt(change));

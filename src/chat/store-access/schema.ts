@@ -14,38 +14,10 @@ export const newestSchema = 9;
 /** The oldest schema with which a single server starts without upgrading. Older ones lack too many features. */
 export const oldestServedSchema = 5;
 
-/** The first schema with groups. */
-const groupsSchema = 2;
-
-/**
- * The first schema that permits each of these new fields and behaviors. A new kind of row has `sinceSchema` in its table
- * instead. Schema 3 has many: display names, edits, reactions.
- */
+/** The first schema that permits each of these fields and behaviors. A new kind of row has `sinceSchema` in its table. */
 export const firstSchemaWith = {
-  sections: 5,
-  content: 6,
-  forwarding: 6,
-  sharedBots: 6,
-  serviceSetup: 6,
-  groupPreviews: 6,
-  archivedGroups: 6,
-  unreadFrom: 6,
-  amendments: 7,
   processTokens: 7,
-  unprovenAddresses: 7,
-  directThreads: 7,
-  standardLayout: 7,
-  verifiedAddresses: 7,
-  profileDetails: 7,
-  longEditHistories: 7,
-  archivePreviews: 7,
-  buttonConfirmations: 7,
-  encryption: 7,
-  endedLinks: 7,
-  extendedSchedules: 8,
-  onCallTokens: 8,
-  namesInOrders: 8,
-  mailOAuth2: 8,
+  quietEscalations: 9,
 } as const;
 
 /** The schema of a store. A store without a schema record has schema 1. */
@@ -56,11 +28,6 @@ export async function readSchema(store: Pick<Store, 'read'>, options?: ReadOptio
 
 /** The last known schema of each store. A schema never decreases. */
 const schemas = new WeakMap<object, number>();
-
-/** Throws GROUPS_NOT_READY while a program without groups may be using the store. */
-export async function requireGroups(store: Pick<Store, 'read'>): Promise<void> {
-  if (!(await hasSchema(store, groupsSchema))) throw new ChatError('GROUPS_NOT_READY');
-}
 
 /** Throws UPGRADE_UNFINISHED while a program without this schema may be using the store. */
 export async function requireSchema(

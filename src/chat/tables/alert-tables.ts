@@ -65,29 +65,24 @@ export const pageTables = {
       isPersonal: flag,
       requests: listOf(text),
     }),
-    sinceSchema: 7,
   }),
   /** Exists exactly while the summary has a `reopenTime`. */
   reopening: defineTable({
     key: keyIn.conversation<[seq: number]>('uw'),
     record: defineRecord<{ readonly time: Time }>('reopening', 1, { time: number }),
-    sinceSchema: 7,
   }),
   /** An acknowledged or expired message. It is listed as unresolved `until` then. */
   unresolved: defineTable({
     key: keyIn.conversation<[endTime: Time, seq: number]>('uu'),
     record: defineRecord<{ readonly until: Time }>('unresolved alert', 1, { until: number }),
-    sinceSchema: 7,
   }),
   /** The message's source will report a recovery. Until then, or until a person resolves it, it is listed as unresolved. */
   firing: defineTable({
     key: keyIn.conversation<[seq: number]>('uf'),
     record: defineRecord<object>('firing alert', 1, {}),
-    sinceSchema: 8,
   }),
   alertHistory: defineTable({
     key: keyIn.conversation<[createTime: Time, seq: number]>('uh'),
     record: defineRecord<HistoryRecord>('past alert', 1, { acknowledgeTime: number, resolveTime: number }),
-    sinceSchema: 7,
   }),
 };

@@ -35,12 +35,10 @@ export const blockTables = {
   block: defineTable({
     key: keyIn.user<[blockedId: string]>('b'),
     record: defineRecord<BlockRecord>('block', 1, { createTime: number }),
-    sinceSchema: 3,
   }),
   blocking: defineTable({
     key: keyIn.user('bn'),
     record: defineRecord<BlockingRecord>('count of blocks', 1, { count: number }),
-    sinceSchema: 3,
     changeEvent: { list: 'blocks', always: true },
   }),
   report: defineTable({

@@ -45,6 +45,5 @@ export const botTables = {
   bot: defineTable({
     key: keyIn.bots<[groupId: string, folded: string]>('b'),
     record: { ...bot, encode: encodeBot },
-    sinceSchema: 4,
   }),
 };

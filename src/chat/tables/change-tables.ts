@@ -76,7 +76,6 @@ export const changeTables = {
       deleted: listOf(maybe(number)),
       seqs: listOf(number),
     }),
-    sinceSchema: 6,
     backup: 'lasting',
   }),
   annotation: defineTable({

@@ -129,7 +129,6 @@ export const factorTables = {
       origin: text,
       isKnown: kinds.flag,
     }),
-    sinceSchema: 7,
     backup: false,
   }),
   /** Second factors. */
@@ -174,7 +173,6 @@ export const factorTables = {
         };
       },
     },
-    sinceSchema: 3,
     changeEvent: 'security',
     accountExport: { position: 70, lines: ({ record }) => factorLines(record) },
   }),

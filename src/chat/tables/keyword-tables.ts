@@ -9,7 +9,6 @@ export const keywordTables = {
   keywords: defineTable({
     key: keyIn.user('kw'),
     record: defineRecord<KeywordsRecord>('list of keywords', 1, { words: kinds.listOf(kinds.text) }),
-    sinceSchema: 6,
     changeEvent: 'keywords',
     accountExport: {
       position: 40,

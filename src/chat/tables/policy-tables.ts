@@ -94,7 +94,6 @@ export const policyTables = {
       },
       (record) => (isExtendedPolicy(record) ? 3 : record.pageAgainSeconds === undefined ? 1 : 2),
     ),
-    sinceSchema: 6,
   }),
   /** A channel that begins to use the policy rewrites this row, so that a concurrent deletion notices the channel. */
   sharedPolicy: defineTable({
@@ -108,6 +107,5 @@ export const policyTables = {
       ownerIds: listOf(text),
       version: number,
     }),
-    sinceSchema: 8,
   }),
 };

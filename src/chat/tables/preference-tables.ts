@@ -17,7 +17,6 @@ export const preferenceTables = {
     record: defineRecord<PreferencesRecord>('preferences', 1, {
       layout: kinds.oneOf('', ...layoutNames),
     }),
-    sinceSchema: 6,
     changeEvent: 'preferences',
     accountExport: {
       position: 160,

@@ -121,7 +121,6 @@ export const scheduleTables = {
       { planned: { since: 2, before: undefined } },
       (record) => (isExtendedSchedule(record) ? 2 : 1),
     ),
-    sinceSchema: 7,
   }),
   /** Ordered by their ends, so that a lookup skips those that are over. */
   override: defineTable({
@@ -138,7 +137,6 @@ export const scheduleTables = {
       },
       { replaces: { since: 2, before: undefined } },
     ),
-    sinceSchema: 7,
   }),
   /** Ordered by their ends too. */
   pastSettings: defineTable({
@@ -149,12 +147,10 @@ export const scheduleTables = {
       layers: listOf(isLayer),
       roster: maybe(isRoster),
     }),
-    sinceSchema: 8,
   }),
   /** Who has reserved a name for a schedule. It outlasts the schedule, like the reservation. */
   scheduleCreator: defineTable({
     key: keyIn.service<[name: string]>('occ'),
     record: defineRecord<{ readonly accountId: string }>('creator of a schedule', 1, { accountId: text }),
-    sinceSchema: 7,
   }),
 };

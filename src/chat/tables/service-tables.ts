@@ -120,7 +120,6 @@ export const serviceTables = {
       cause: oneOf('token_refused', 'logout', 'not_admitted'),
       createTime: number,
     }),
-    sinceSchema: 6,
   }),
   holds: defineTable({
     key: keyIn.service('l'),

@@ -45,7 +45,6 @@ export const storeTables = {
       publicKey: kinds.bytes,
       expireTime: number,
     }),
-    sinceSchema: 7,
   }),
   backupSecret: defineTable({
     key: keyIn.store('fingerprints'),

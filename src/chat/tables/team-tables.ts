@@ -31,6 +31,5 @@ export const teamTables = {
   team: defineTable({
     key: keyIn.service<[name: string]>('tm'),
     record: defineRecord<TeamRecord>('team', 1, { name: text, members: listOf(isMember) }),
-    sinceSchema: 6,
   }),
 };

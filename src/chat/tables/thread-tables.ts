@@ -84,7 +84,6 @@ export const threadTables = {
       turn: number,
       time: number,
     }),
-    sinceSchema: 4,
   }),
   answer: defineTable({
     key: keyIn.conversation<[root: number, seq: number]>('tr'),
@@ -94,30 +93,25 @@ export const threadTables = {
       mentions: listOf(number),
       imported: flag,
     }),
-    sinceSchema: 4,
     backup: 'lasting',
   }),
   activity: defineTable({
     key: keyIn.conversation<[latestFirstTurn: number]>('ta'),
     record: defineRecord<ActivityRecord>('activity of a thread', 1, { root: number, seq: number }),
-    sinceSchema: 4,
   }),
   /** `number`: of the member. */
   follow: defineTable({
     key: keyIn.conversation<[number: number, root: number]>('tf'),
     record: follow,
-    sinceSchema: 4,
   }),
   /** The same, indexed by thread. */
   follower: defineTable({
     key: keyIn.conversation<[root: number, number: number]>('tw'),
     record: follow,
-    sinceSchema: 4,
   }),
   position: defineTable({
     key: keyIn.user<[groupId: string, root: number]>('tp'),
     record: defineRecord<PositionRecord>('position in a thread', 1, { readSeq: number }),
-    sinceSchema: 4,
     export: 'custom',
   }),
   mergedPositions: defineTable({
@@ -126,7 +120,6 @@ export const threadTables = {
       roots: listOf(number),
       distances: listOf(number),
     }),
-    sinceSchema: 6,
     backup: 'lasting',
     export: 'custom',
   }),

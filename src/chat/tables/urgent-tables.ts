@@ -197,7 +197,6 @@ export const urgentTables = {
         rounds: { since: 4, before: undefined },
       },
     ),
-    sinceSchema: 6,
   }),
   /** Those whom the send or one step has newly addressed. `step`: from 1; 0: the send. */
   urgentRecipients: defineTable({
@@ -205,24 +204,20 @@ export const urgentTables = {
     record: defineRecord<{ readonly numbers: readonly number[] }>('list of recipients', 1, {
       numbers: listOf(number),
     }),
-    sinceSchema: 6,
   }),
   timelineEntry: defineTable({
     key: keyIn.conversation<[seq: number, ...position: TimelinePosition]>('ut'),
     record: timelineEntry,
-    sinceSchema: 7,
   }),
   /** `number`: the person's number in the conversation. */
   acknowledgement: defineTable({
     key: keyIn.conversation<[seq: number, number: number]>('ua'),
     record: defineRecord<{ readonly time: Time }>('acknowledgement', 1, { time: number }),
-    sinceSchema: 6,
   }),
   /** The bot that sent the message has resolved it, and the people who were paged haven't been told yet. */
   recovery: defineTable({
     key: keyIn.conversation<[seq: number]>('uv'),
     record: defineRecord<object>('untold recovery', 1, {}),
-    sinceSchema: 8,
   }),
   /** The recent urgent sends, each with a name by which its repetition is recognised. */
   urgentRate: defineTable({
@@ -232,7 +227,6 @@ export const urgentTables = {
       1,
       { names: listOf(text), times: listOf(number) },
     ),
-    sinceSchema: 6,
     export: false,
   }),
   /** The conversation may have escalations, reopenings or untold recoveries. `idleSince`: when it was seen without any, or 0. */
@@ -241,6 +235,5 @@ export const urgentTables = {
     record: defineRecord<{ readonly idleSince: Time }>('pointer to escalations', 1, {
       idleSince: number,
     }),
-    sinceSchema: 6,
   }),
 };

@@ -22,13 +22,11 @@ import { read } from '../store-access/read-rows.js';
 import { isReadable, readableFrom, readableUpTo } from '../tables/readable-ranges.js';
 import { tables } from '../tables/tables.js';
 import { noReplies } from '../tables/thread-tables.js';
-import { hasSchema, requireSchema } from '../store-access/schema.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 import { ThreadList } from './thread-list.js';
 import type { OwnThread, ThreadReader } from './thread-reader.js';
 import type { ThreadReaders } from './thread-readers.js';
 import { readNews } from './thread-scans.js';
-import { schemaForThreads } from './threads.js';
 import type { ListRepliesRequest, ListThreadsRequest, ThreadRequest, ThreadState } from './threads.js';
 
 export type ThreadStoreDependencies = {
@@ -51,16 +49,10 @@ export class ThreadStore {
     this.lists = new ThreadList(parts.context.store, parts.accesses, parts.readers);
   }
 
-  /** False until the upgrade that brings threads to this kind of conversation is finished. */
-  async areReadyIn(id: string): Promise<boolean> {
-    return hasSchema(this.parts.context.store, schemaForThreads(id));
-  }
-
   async listAnswers(caller: Caller, request: ListRepliesRequest): Promise<Page<Message> & ListedThread> {
     const { conversationId: id, threadSeq, beforeSeq, afterSeq } = request;
     if (beforeSeq !== undefined && afterSeq !== undefined) throw new ChatError('SEQ_RANGE_AMBIGUOUS');
-    // Says so before anybody has typed a reply.
-    if (!isGroupId(id)) await this.requireThreads(id);
+    if (!isGroupId(id)) checkConversationId(id);
     const forward = afterSeq !== undefined;
     const bound = afterSeq ?? beforeSeq ?? Number.MAX_SAFE_INTEGER;
     const query = ['answers', caller.accountId, id, threadSeq, forward ? 1 : 0, bound];
@@ -107,7 +99,7 @@ export class ThreadStore {
     const { store } = context;
     const { conversationId: id, threadSeq, seq } = request;
     const { accountId } = caller;
-    await this.requireThreads(id);
+    checkConversationId(id);
     const root = await transactAs(store, accountId, async (tx) => {
       const reader = await readers.open(caller, id);
       const { own } = await this.find(reader, threadSeq);
@@ -226,12 +218,7 @@ export class ThreadStore {
   private async writerIn(caller: Caller, id: string): Promise<Writer> {
     checkConversationId(id);
     if (!isGroupId(id)) throw new ChatError('NOT_A_GROUP');
-    await this.requireThreads(id);
-    return this.parts.usernames.writer(caller);
-  }
-
-  private async requireThreads(id: string): Promise<void> {
     checkConversationId(id);
-    await requireSchema(this.parts.context.store, schemaForThreads(id));
+    return this.parts.usernames.writer(caller);
   }
 }

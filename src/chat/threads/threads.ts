@@ -1,19 +1,12 @@
 import type { Thread, ThreadNews } from '../../model/threads.js';
 import { isGroupId } from '../context/ids.js';
 import type { PageRequest } from '../context/types.js';
-import { firstSchemaWith } from '../store-access/schema.js';
-import { tables } from '../tables/tables.js';
 
 /** Whether a client shows threads in groups, and in direct conversations. Those of 0.4.0 do so only in groups. */
 export type ThreadSupport = { readonly threads?: boolean; readonly directThreads?: boolean };
 
 export function showsThreads({ threads, directThreads }: ThreadSupport, conversationId: string): boolean {
   return (isGroupId(conversationId) ? threads : directThreads) ?? false;
-}
-
-/** The first schema with which this conversation can have threads. */
-export function schemaForThreads(conversationId: string): number {
-  return isGroupId(conversationId) ? tables.thread.sinceSchema : firstSchemaWith.directThreads;
 }
 
 /** `threadSeq`: number of the thread's root, or of any of its answers. */

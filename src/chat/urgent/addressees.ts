@@ -3,7 +3,6 @@ import { urgentLimits } from '../../model/content/urgent.js';
 import type { UrgentInput } from '../../model/content/urgent.js';
 import { maxNameLength, namePattern } from '../../model/limits.js';
 import { aliasesOfAll } from '../../model/markup/mentions.js';
-import type { Store } from '../../storage/kv/store.js';
 import type { Append } from '../commits/messages/message-operations.js';
 import type { ChatContext } from '../context/chat-context.js';
 import type { Caller } from '../context/types.js';
@@ -14,11 +13,9 @@ import { memberPages } from '../membership/member-pages.js';
 import { readTeams } from '../people/team-lookup.js';
 import type { FoundTeam } from '../people/team-lookup.js';
 import { foldUsername } from '../people/username.js';
-import { hasSchema } from '../store-access/schema.js';
 import type { MemberRecord } from '../tables/group-tables.js';
 import { hasNames } from '../tables/policy-tables.js';
 import type { PolicyStep } from '../tables/policy-tables.js';
-import { tables } from '../tables/tables.js';
 import { activePeople, membersNamed, membersNumbered } from './recipients.js';
 import { findStandIns } from './stand-ins.js';
 import type { StandIn } from './stand-ins.js';
@@ -40,11 +37,6 @@ export type Addressed = {
 
 type Implying = Pick<Append, 'mentioned' | 'teams'> & Pick<UrgentInput, 'mode'>;
 
-/** Whether a message that addresses nobody goes on to the later steps and the owners (G16). */
-export async function fallsThrough(store: Store): Promise<boolean> {
-  return hasSchema(store, tables.timelineEntry.sinceSchema);
-}
-
 /** Finds the people whom a member's new urgent message addresses. Changes nothing. */
 export class Addressees {
   constructor(
@@ -65,9 +57,9 @@ export class Addressees {
       const teams = await readTeams(store, knowsTeams ? [foldUsername(name)] : [], now());
       joining.push(...(await this.joiningFrom(teams)));
       const found = await membersNamed(store, this.access.id, [name], teams);
-      const isTeam = (await fallsThrough(store)) && teams.length > 0;
-      if (isTeam) allTeams.push(...teams);
-      if (found.length === 0 && !isTeam) throw new ChatError('URGENT_NO_RECIPIENTS', { about: name });
+      allTeams.push(...teams);
+      if (found.length === 0 && teams.length === 0)
+        throw new ChatError('URGENT_NO_RECIPIENTS', { about: name });
       members.push(...found);
     }
     const addressed = this.othersAmong(members);
@@ -101,7 +93,7 @@ export class Addressees {
     const byPolicy = await this.byPolicy(steps, mode);
     if (byPolicy) return { ...byPolicy, teams: [...teams, ...(byPolicy.teams ?? [])] };
     // Where all members would be too many, the owners take their place.
-    const mayGoOn = (!isPerson || steps.length > 0) && (await fallsThrough(store));
+    const mayGoOn = !isPerson || steps.length > 0;
     if (mayGoOn && isPerson && !mayMentionAll(member, head.memberCount)) return { addressed: [], teams };
     const all = await this.everybody();
     return { addressed: mayGoOn && all.length > urgentLimits.maxRecipients ? [] : all, teams };
@@ -115,9 +107,8 @@ export class Addressees {
     const { store, now } = this.context;
     const { id, self } = this.access;
     if (!steps.some(hasNames)) return undefined;
-    const mayGoOn = await fallsThrough(store);
     // A message that everyone must acknowledge counts its recipients when it is sent.
-    const mayWait = mayGoOn && mode === 'any';
+    const mayWait = mode === 'any';
     let later: Addressed['later'] = mayWait && steps[0]?.afterSeconds !== 0 ? 'delay' : undefined;
     // A refusal because of an empty or huge team would prevent the later steps.
     for (const step of steps) {
@@ -132,7 +123,7 @@ export class Addressees {
         return { addressed, joining, isFromStep: true, ...(later ? { later } : { teams: step.teams }) };
       if (mayWait && members.some(({ number }) => number === self)) later ??= 'fallThrough';
     }
-    return mayGoOn ? { addressed: [], ...(later && { later }) } : undefined;
+    return { addressed: [], ...(later && { later }) };
   }
 
   /** Call it before reading the members, so that a person whom another message adds meanwhile is found by one of the two. */

@@ -6,7 +6,6 @@ import type { ChatContext } from '../context/chat-context.js';
 import type { Access } from '../membership/access.js';
 import { resolvePolicy } from '../membership/read-policy.js';
 import { read } from '../store-access/read-rows.js';
-import { hasSchema } from '../store-access/schema.js';
 import { tables } from '../tables/tables.js';
 import { waitingIn } from '../tables/urgent-tables.js';
 import type { EscalationRecord } from '../tables/urgent-tables.js';
@@ -29,7 +28,6 @@ export class AllowedActions {
     private readonly access: Access,
     private readonly facts: {
       readonly isClosed: boolean;
-      readonly hasAlerts: boolean;
       readonly stepCount: number;
       readonly lastInBucket: number;
       /** Account ids of the owners other than the reader. */
@@ -44,7 +42,6 @@ export class AllowedActions {
     const owners = await membersNumbered(store, id, group?.record.owners.filter((one) => one !== self) ?? []);
     return new AllowedActions(access, {
       isClosed: head.closed || group?.record.readOnly === true,
-      hasAlerts: await hasSchema(store, tables.alert.sinceSchema),
       stepCount: (await resolvePolicy(store, policy?.record)).steps.length,
       lastInBucket: (await context.lastInBucket?.(id)) ?? 0,
       owners: owners.map(({ accountId }) => accountId),
@@ -65,7 +62,7 @@ export class AllowedActions {
     if (facts.isClosed || !(isUnresolved(urgent) || isFiring)) return [];
     const [isOwn, isAny, isOpen] = [sender === accountId, urgent.mode === 'any', urgent.state === 'open'];
     const moderates = access.kind === 'group' && access.member.role !== 'member';
-    const works = facts.hasAlerts && (isOwn || (!isBot(username) && (isAny || isRecipient || moderates)));
+    const works = isOwn || (!isBot(username) && (isAny || isRecipient || moderates));
     if (urgent.state === 'cancelled') return works ? ['resolve'] : [];
     const isActive = isOpen || urgent.reopenTime !== undefined;
     const reopens = works && (isActive || seq > facts.lastInBucket);

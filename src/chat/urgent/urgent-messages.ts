@@ -19,7 +19,6 @@ import { toMessage } from '../message-log/to-message.js';
 import type { MessageViews } from '../message-views/message-views.js';
 import type { Usernames } from '../people/usernames.js';
 import { read, readRows } from '../store-access/read-rows.js';
-import { hasSchema, requireSchema } from '../store-access/schema.js';
 import type { RowOf } from '../tables/table.js';
 import { tables } from '../tables/tables.js';
 import { laterStep, nextRoundTime, nextStepTime, ownersStep, waitingIn } from '../tables/urgent-tables.js';
@@ -77,15 +76,9 @@ export class UrgentMessages {
     return this.answer(caller, target, 'acknowledgeAtSource');
   }
 
-  /** The alert behind the message has ended. Before schema 7, it changes only an open message. */
+  /** The alert behind the message has ended. */
   async resolve(caller: Caller, target: UrgentTarget): Promise<Message> {
     return this.answer(caller, target, 'resolve');
-  }
-
-  /** Like `resolve`, but throws UPGRADE_UNFINISHED before schema 7, so that nobody takes it for done. */
-  async resolveByHand(caller: Caller, target: UrgentTarget): Promise<Message> {
-    await requireSchema(this.parts.context.store, tables.alert.sinceSchema);
-    return this.resolve(caller, target);
   }
 
   /** The sender has posted a newer message about the same alert. This one never pages again by itself. */
@@ -238,25 +231,19 @@ export class UrgentMessages {
   ): Promise<Message> {
     const { context, usernames, writers, ignored } = this.parts;
     checkConversationId(id);
-    await requireSchema(context.store, tables.escalation.sinceSchema);
     const sender = await usernames.writer(caller);
-    const hasAlerts = await hasSchema(context.store, tables.alert.sinceSchema);
     const needsReader = action === 'acknowledge' || action === 'resolve' || typeof action !== 'string';
     const people = needsReader ? await this.peopleOf(caller, id, seq) : { departed: [] };
     if (typeof action !== 'string') {
-      if (!hasAlerts) throw new ChatError('UPGRADE_UNFINISHED');
       if (action.type !== 'snoozeAtSource') await requireOutsideBucket(context, id, seq);
       // The pointer may have been dropped since the message ended.
       await writePointer(context.store, id);
     }
-    const isRecovery =
-      action === 'resolve' &&
-      isBot(await usernames.of(caller.accountId)) &&
-      (await hasSchema(context.store, tables.recovery.sinceSchema));
+    const isRecovery = action === 'resolve' && isBot(await usernames.of(caller.accountId));
     if (isRecovery) await writePointer(context.store, id);
     const message = await writers
       .get(id)
-      .edit({ type: 'answerUrgent', sender, seq, action, seenTime, hasAlerts, isRecovery, ...people });
+      .edit({ type: 'answerUrgent', sender, seq, action, seenTime, isRecovery, ...people });
     return afterCommit(async () => (await ignored.without(caller.accountId, id, [message]))[0] ?? message);
   }
 

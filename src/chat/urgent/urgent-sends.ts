@@ -15,10 +15,9 @@ import { readPolicy } from '../membership/read-policy.js';
 import { foldUsername } from '../people/username.js';
 import type { Usernames } from '../people/usernames.js';
 import { readRow } from '../store-access/read-rows.js';
-import { hasSchema, requireSchema } from '../store-access/schema.js';
 import type { PolicyRecord } from '../tables/policy-tables.js';
 import { tables } from '../tables/tables.js';
-import { Addressees, fallsThrough } from './addressees.js';
+import { Addressees } from './addressees.js';
 import type { Addressed } from './addressees.js';
 import { writePointer } from './escalation-pointers.js';
 import { membersNamed, membersNumbered } from './recipients.js';
@@ -48,7 +47,6 @@ export class UrgentSends {
     send: Send,
   ): Promise<Partial<Pick<Append, 'content' | 'escalation' | 'unavailable'>>> {
     const { store } = this.context;
-    await requireSchema(store, tables.escalation.sinceSchema);
     try {
       const plan = await (isGroupId(id) ? this.inGroup(caller, id, send) : this.inDirect(caller, id, send));
       const { steps, repeatSeconds, teams = [], pageAgainSeconds = 0, later } = plan;
@@ -58,11 +56,9 @@ export class UrgentSends {
         pageAgainSeconds,
         isPersonal: !isBot(await this.usernames.of(caller.accountId)),
       };
-      const hasAlerts = await hasSchema(store, tables.alert.sinceSchema);
-      const isFiring = send.isFiring === true && (await hasSchema(store, tables.firing.sinceSchema));
+      const isFiring = send.isFiring === true;
       const isChannel = isGroupId(id) && !isEncryptedDirect(id);
-      if (members.length === 0 && !(isChannel && (await fallsThrough(store))))
-        throw new ChatError('URGENT_NO_RECIPIENTS');
+      if (members.length === 0 && !isChannel) throw new ChatError('URGENT_NO_RECIPIENTS');
       if (members.length > urgentLimits.maxRecipients) throw new ChatError('URGENT_RECIPIENTS_TOO_MANY');
       // The commit checks this again. A refusal here costs no rate.
       if ((await store.count(tables.escalation.range(id))) >= urgentLimits.maxOpen)
@@ -77,7 +73,7 @@ export class UrgentSends {
         repeatSeconds,
         isFiring,
         ...(later === 'delay' && { waits: true }),
-        ...(hasAlerts && { alert }),
+        alert,
         ...(rounds && { rounds }),
         ...(rounds && plan.isFromStep && send.mode === 'any' && { isFromStep: true }),
       };

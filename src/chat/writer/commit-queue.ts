@@ -20,7 +20,6 @@ import type { Fence } from './forwarding/fence.js';
 import type { WriterCoordinator } from './forwarding/writer-coordinator.js';
 import { isUrgent } from './is-urgent.js';
 import { RecentMessages } from './recent-messages.js';
-import { WriterFairness } from './writer-fairness.js';
 
 /** Operations on one conversation that the clients of one node can have waiting. */
 export const queueLimit = 1_000;
@@ -65,7 +64,6 @@ export class CommitQueue<State extends LogState, Operation extends Queued> {
   private readonly barrier = new SharedBarrier();
   /** Of the operations that other nodes have forwarded. */
   private readonly fences = new WeakMap<Operation, Fence>();
-  private fairTurns: WriterFairness | undefined;
   /** Operations in the queue that no other node has forwarded. */
   private own = 0;
   private running = false;
@@ -101,19 +99,11 @@ export class CommitQueue<State extends LogState, Operation extends Queued> {
     void outsideRequest(() => this.run());
   }
 
-  /** Only needed beside nodes that cannot ask this one to yield. */
-  private get turns(): WriterFairness | undefined {
-    if (this.context.alone || this.coordinator.enabled) return undefined;
-    return (this.fairTurns ??= new WriterFairness());
-  }
-
   private async run(): Promise<void> {
     const { coordinator, log } = this;
     // Let other calls of this turn of the event loop join the same commit.
     await Promise.resolve();
     while (this.queue.length > 0) {
-      const turn = this.turns?.next();
-      if (turn) await turn;
       const pause = coordinator.pause(this.conversationId);
       if (pause) log.invalidate(await pause);
       else if (coordinator.remote()) log.invalidate();
@@ -248,7 +238,6 @@ export class CommitQueue<State extends LogState, Operation extends Queued> {
           coordinator.noteCommit(conversationId, result.revision);
           this.recent.adopt(draft, loaded?.revision, result.revision);
           log.adopt(draft.state(result.revision), draft.appended);
-          this.turns?.win(performance.now() - begin);
           return draft.settle();
         }
         conflicts += 1;
@@ -276,12 +265,11 @@ export class CommitQueue<State extends LogState, Operation extends Queued> {
 
   private async afterConflict(conflicts: number, commitTime: number): Promise<void> {
     const { coordinator, conversationId } = this;
-    this.turns?.lose();
     // The first conflict may only mean an old cache, except on a node that forwards: it has just read the state. During
     // a pause the losers race each other, and asking after each loss would put a node behind.
     const first = coordinator.remote() ? 1 : 2;
     const isDue = conflicts % 3 === first;
-    if (!isDue || !coordinator.enabled) return;
+    if (!isDue || !coordinator.options.remote) return;
     await coordinator.requestYield(conversationId, commitTime);
     // The other node may have had one more commit in flight.
     resetBarrier();

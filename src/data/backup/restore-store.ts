@@ -82,7 +82,6 @@ async function writeEntries(
     unpackedUploads = 2_000,
   }: RestoreOptions,
 ): Promise<void> {
-  const mayPack = checked.header.schema >= packTables.uploads.sinceSchema;
   let uploads = { count: 0, start: partitions.file.all().start };
   const writer = new IdempotentWriter(store, wait);
   let commits = new Commits();
@@ -120,7 +119,7 @@ async function writeEntries(
     if (entry.kind.part !== part || (!isInUpload && (commits.all.length >= width || commits.full))) {
       await flush(line);
     }
-    if (mayPack && entry.kind.table === tables.file && (uploads.count += 1) > unpackedUploads) {
+    if (entry.kind.table === tables.file && (uploads.count += 1) > unpackedUploads) {
       // The line is recorded first, so a resumed run never creates rows that are packed already.
       await flush(line);
       await packUploads(store, { start: uploads.start, end: entry.key }, checked, wait);

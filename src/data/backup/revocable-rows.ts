@@ -1,7 +1,6 @@
 // A backup can't know what was revoked after it was made. So a restore ends every link that would let a stranger in, and every
 // maintenance window, which would keep an alert from paging. What people and alerts depend on stays, and the operator is told.
 import type { Time } from '../../chat/context/types.js';
-import { firstSchemaWith } from '../../chat/store-access/schema.js';
 import type { AnyTable } from '../../chat/tables/table.js';
 import { tables } from '../../chat/tables/tables.js';
 import { allSecrets } from '../../features/features.js';
@@ -19,7 +18,7 @@ export const restoreRules: readonly (RestoreRule & { readonly id: string })[] = 
 
 /** The data of releases up to 0.4.0 always comes back whole. */
 export function mayEndLinks({ schema }: Pick<BackupHeader, 'schema'>): boolean {
-  return schema >= firstSchemaWith.endedLinks;
+  return schema >= 7;
 }
 
 /** The counts of the rows that a restore ends, by the rule's id. */

@@ -50,9 +50,7 @@ export async function sendPost(
     content: buttons.length > 0 ? { type: 'buttons', buttons } : undefined,
     clientMessageId: id || randomUUID(),
     knownSeq: id === '' ? conversation.headSeq : undefined,
-    ...(parent > 0 && (await call.chat.threads.areReadyIn(conversation.id))
-      ? { threadSeq: parent, alsoToGroup: isSet(args, 'reply_broadcast') }
-      : { replyTo: parent }),
+    ...(parent > 0 && { threadSeq: parent, alsoToGroup: isSet(args, 'reply_broadcast') }),
   };
   if (!post.isAlert) await call.chat.botGuard.requireNoLoop(caller, conversation.id, send.clientMessageId);
   return settle(async () => call.chat.messages.send(caller, send));

@@ -8,11 +8,7 @@ import { buttonId, legacyRowId } from './button-ids.js';
 import type { Warning, Warnings } from './warnings.js';
 
 /** The controls that become buttons, in their order. Warns of the others, and of changes. `asks`: confirmations can be stored. */
-export function fitButtons(
-  controls: readonly Control[],
-  warnings: Warnings,
-  asks: boolean,
-): Map<Control, Button> {
+export function fitButtons(controls: readonly Control[], warnings: Warnings): Map<Control, Button> {
   const kept = new Map<Control, Button>();
   const counts = new Map<string, number>();
   // A link is also in the text, so it is the first to give up its place.
@@ -20,8 +16,7 @@ export function fitButtons(
     const given = buttonOf(control);
     const key = JSON.stringify([given.rowId, given.id]);
     const earlier = counts.get(key) ?? 0;
-    const hasDialog = control.element.has('confirm');
-    const confirm = hasDialog && asks && { confirm: { title: '', text: '' } };
+    const confirm = control.element.has('confirm') && { confirm: { title: '', text: '' } };
     const button = { ...given, ...confirm, id: buttonId(given.id, earlier) };
     const problem = problemOf(control, button, [...kept.values()]);
     if (problem) {
@@ -32,7 +27,6 @@ export function fitButtons(
     kept.set(control, button);
     if (earlier > 0 && !control.isLegacy) warnings.add('duplicate_action_id');
     if (button.label !== control.label) warnings.add('button_label_truncated');
-    if (hasDialog && !asks) warnings.add('confirm_unsupported');
   }
   // A dialog's words get the room that is left. Without them, clients ask with the button's label.
   for (const [control, button] of kept) {

@@ -51,7 +51,7 @@ export async function replies(request: SlackCall): Promise<object> {
   void call.chat.botReads.note(caller, conversation.id);
   const named = await findMessage(request, conversation, args.text('ts'));
   if (!named) throw new SlackError('thread_not_found');
-  if (named.event || !(await call.chat.threads.areReadyIn(conversation.id)))
+  if (named.event)
     return { messages: await showMessages(request, [named]), has_more: false, ...nextCursor('') };
   const range = await rangeOf(request, conversation);
   const pagination = new Pagination(['slack replies', conversation.id, named.seq], pageOf(request), [

@@ -39,10 +39,7 @@ export async function parsePost(request: Poster): Promise<Post> {
   let problem: string | undefined;
   const args = new PayloadPart(fields, (found) => (problem ??= found));
   const controls = controlsIn(args, await loadEmojiNames());
-  const asks =
-    controls.some(({ element }) => element.has('confirm')) &&
-    (await request.call.chat.presses.allowsQuestions());
-  const kept = fitButtons(controls, warnings, asks);
+  const kept = fitButtons(controls, warnings);
   const buttons = await withDistinctLabels(request, kept);
   const body = (await textOf({ ...request, args })) || buttons.map(({ label }) => label).join(' · ');
   const missing = missingControlsNote(controls.filter((one) => !kept.has(one)));

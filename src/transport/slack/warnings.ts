@@ -8,8 +8,6 @@ const sentences = {
   button_label_truncated: `A button's label was shortened to ${limits.maxLabelLength} characters.`,
   duplicate_action_id:
     'Several buttons have the same block_id and action_id. Only their values tell them apart.',
-  confirm_unsupported:
-    "Confirmation dialogs aren't shown until the server's upgrade is finished, so the button acts at once.",
   element_unsupported: "Menus, pickers and inputs can't be used. They are named in the text.",
   private_element_hidden: 'Elements with visible_to_user_ids are shown to nobody.',
   buttons_unsupported:

@@ -7,7 +7,6 @@ import { activeProfile } from '../../people/account-lookup.js';
 import { readRows } from '../../store-access/read-rows.js';
 import type { TicketRecord } from '../../tables/factor-tables.js';
 import { tables } from '../../tables/tables.js';
-import { hasSchema } from '../../store-access/schema.js';
 import { transact } from '../../store-access/transaction.js';
 import type { Transaction } from '../../store-access/transaction.js';
 import type { AccountRecord } from '../../tables/account-tables.js';
@@ -56,7 +55,6 @@ export class LoginTickets {
       expireTime,
       random(32),
     ]);
-    if (!(await hasSchema(store, tables.loginTicket.sinceSchema))) return ticket;
     const isKnown = (await this.guard.knownPlace(owner)) !== undefined;
     await transact(store, async (tx) => {
       const [profile, rows] = await Promise.all([
@@ -86,7 +84,6 @@ export class LoginTickets {
   /** Uses up the ticket, if the login has one, and deletes expired ones. Throws LOGIN_TOO_OLD. */
   async use(tx: Transaction, accountId: string, ticket: string | undefined): Promise<void> {
     const { store } = this.context;
-    if (!(await hasSchema(store, tables.loginTicket.sinceSchema))) return;
     const rows = await readRows(store, tables.loginTicket.range(accountId));
     const hash = ticket === undefined ? undefined : hashOf(ticket);
     const own = rows.find(({ parts }) => parts[1] === hash);

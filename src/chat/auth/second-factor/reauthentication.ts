@@ -7,7 +7,6 @@ import { read, readRow } from '../../store-access/read-rows.js';
 import { hasApp, hasFactor, noFactors } from '../../tables/factor-tables.js';
 import type { FactorsRecord } from '../../tables/factor-tables.js';
 import { tables } from '../../tables/tables.js';
-import { hasSchema, requireSchema } from '../../store-access/schema.js';
 import type { LoginGuard } from '../passwords/login-guard.js';
 import type { FactorResponse, FactorChecks, Verdict } from './factor-checks.js';
 import { fitsHost } from './passkey-domain.js';
@@ -46,7 +45,6 @@ export class Reauthentication {
   async prove(caller: Caller, answer: FactorResponse & { readonly password?: string }): Promise<void> {
     const { accountId, sessionId } = caller;
     const { store } = this.context;
-    await requireSchema(store, tables.factors.sinceSchema);
     const before = await readFactors(store, accountId);
     if (!hasFactor(before)) await this.requirePassword(caller, answer.password ?? '');
     const done = await transactAs(store, accountId, async (tx) => {
@@ -76,8 +74,7 @@ export class Reauthentication {
     const proof = proofs.find((one) => one.sessionId === sessionId);
     const last = Math.max(session.record.createTime, proof?.time ?? 0);
     if (now() - last < lasting) return;
-    // Until all servers know this, nobody could prove anything.
-    if (await hasSchema(store, tables.factors.sinceSchema)) throw new ChatError('PROOF_NEEDED');
+    throw new ChatError('PROOF_NEEDED');
   }
 
   private noted(record: FactorsRecord, sessionId: string): FactorsRecord {

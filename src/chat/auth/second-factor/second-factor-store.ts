@@ -7,7 +7,6 @@ import { read } from '../../store-access/read-rows.js';
 import { hasApp, hasFactor, noFactors } from '../../tables/factor-tables.js';
 import type { FactorsRecord } from '../../tables/factor-tables.js';
 import { tables } from '../../tables/tables.js';
-import { requireSchema } from '../../store-access/schema.js';
 import type { LoginGuard } from '../passwords/login-guard.js';
 import { SharedSecret } from '../secrets/shared-secret.js';
 import { FactorChecks } from './factor-checks.js';
@@ -88,7 +87,6 @@ export class SecondFactorStore {
 
   /** Throws PROOF_NEEDED, as all changes below do. */
   async startCodes(caller: Caller, host: string) {
-    await requireSchema(this.context.store, tables.factors.sinceSchema);
     // Asked for now, so that nobody is interrupted between the app and its first code.
     await this.requireProof(caller);
     const { username } = (await callerProfile(this.context.store, caller.accountId)).record;
@@ -116,7 +114,6 @@ export class SecondFactorStore {
   async startPasskey(caller: Caller, site: PageSite): Promise<string> {
     const { store } = this.context;
     const { accountId } = caller;
-    await requireSchema(store, tables.factors.sinceSchema);
     await this.requireProof(caller);
     const { username } = (await callerProfile(store, accountId)).record;
     const { passkeys } = await readFactors(this.context.store, accountId);
@@ -214,7 +211,6 @@ export class SecondFactorStore {
   ): Promise<NewCodes> {
     const { store } = this.context;
     const { accountId } = caller;
-    await requireSchema(store, tables.factors.sinceSchema);
     if (isSensitive) await this.requireProof(caller);
     return transactAs(store, accountId, async (tx) => {
       const place = tables.factors.at(accountId);

@@ -7,7 +7,6 @@ import type { ChatContext } from '../../context/chat-context.js';
 import { confirmedTime } from '../../context/confirmed-time.js';
 import { read, readRow } from '../../store-access/read-rows.js';
 import { tables } from '../../tables/tables.js';
-import { hasSchema } from '../../store-access/schema.js';
 import { tryTransact } from '../../store-access/transaction.js';
 import { SharedSecret } from './shared-secret.js';
 
@@ -37,20 +36,17 @@ export class SignedTokens {
   /** `purpose`: a token for one purpose is not accepted for another one. The holder can read `values`. */
   async seal(purpose: string, values: readonly unknown[]): Promise<string> {
     const sealed = await this.secret.seal(purpose, values);
-    if (!(await hasSchema(this.context.store, tables.signingKey.sinceSchema))) return sealed;
     const { id, privateKey } = await this.signingKey();
     return `${sealed}.${id}${sign(null, Buffer.from(sealed), privateKey).toString('base64url')}`;
   }
 
   /** The values that a server has sealed for the same purpose; undefined for any other text. */
   async open(purpose: string, token: string): Promise<readonly unknown[] | undefined> {
-    const { store } = this.context;
     const [, sealed = token, id, signature = ''] = form.exec(token) ?? [];
     // First, because it is much cheaper than the signature.
     const values = await this.secret.open(purpose, sealed);
     if (!values) return undefined;
-    // Nodes that don't know the schema yet make tokens without a signature.
-    if (id === undefined) return (await hasSchema(store, tables.signingKey.sinceSchema)) ? undefined : values;
+    if (id === undefined) return undefined;
     const publicKey = await this.publicKey(id);
     const isSigned =
       publicKey && verify(null, Buffer.from(sealed), publicKey, Buffer.from(signature, 'base64url'));

@@ -9,7 +9,6 @@ import { requireMember } from '../../people/restrictions.js';
 import { tables } from '../../tables/tables.js';
 import type { SignInLog } from '../../service/sign-in-log.js';
 import { read } from '../../store-access/read-rows.js';
-import { firstSchemaWith, hasSchema, requireSchema } from '../../store-access/schema.js';
 import { transact } from '../../store-access/transaction.js';
 import type { Transaction } from '../../store-access/transaction.js';
 import type { AccountRecord } from '../../tables/account-tables.js';
@@ -125,7 +124,6 @@ export class SessionOpening {
     const { accountId } = caller;
     requireMember(caller);
     requireDeviceName(deviceName);
-    await requireSchema(store, firstSchemaWith.onCallTokens);
     const { token, sessionId } = newSessionToken(accountId, random);
     const { record, hasEnded } = await transact(store, async (tx) => {
       // The commit checks the caller's session, so whatever ends all sessions also ends this one.
@@ -161,7 +159,7 @@ export class SessionOpening {
     { accountId, deviceName, device, address }: ProvenOwner,
     isFirst: boolean,
   ) {
-    if (!device || !(await hasSchema(this.context.store, 3))) return noDevice;
+    if (!device) return noDevice;
     const { name, isNew } = await this.devices.arrive(tx, accountId, deviceName, device, isFirst);
     const { client, browser, system } = device;
     return { client, browser, system, address, device: name, isNew };

@@ -2,7 +2,6 @@ import { day } from '../../../platform/time/durations.js';
 import { lruCache } from '../../concurrency/lru-cache.js';
 import type { ChatContext } from '../../context/chat-context.js';
 import type { Caller, Time } from '../../context/types.js';
-import { hasSchema } from '../../store-access/schema.js';
 import { tryTransact } from '../../store-access/transaction.js';
 import type { SessionRow } from './session-reads.js';
 
@@ -60,8 +59,7 @@ export class SessionRenewal {
     const { store } = this.context;
     this.running += 1;
     try {
-      const fields = (await hasSchema(store, 3)) ? change : { expireTime: change.expireTime };
-      await tryTransact(store, (tx) => tx.replace(session, { ...session.record, ...fields }));
+      await tryTransact(store, (tx) => tx.replace(session, { ...session.record, ...change }));
     } catch {
       // The next use of the session tries again.
     } finally {

@@ -43,15 +43,13 @@ export class AlertChanges {
       throw new ChatError('URGENT_NOT_ADDRESSED');
   }
 
-  resolve({ seq, hasAlerts }: AnswerUrgent, person: number): void {
+  resolve({ seq }: AnswerUrgent, person: number): void {
     const { rows } = this;
     const urgent = rows.summary(seq);
-    if (hasAlerts ? !isUnresolved(urgent) && !rows.isFiring(seq) : urgent.state !== 'open') return;
+    if (!isUnresolved(urgent) && !rows.isFiring(seq)) return;
     rows.setFiring(seq, false);
-    if (hasAlerts) {
-      rows.changeAlert(seq);
-      rows.putAction(seq, { event: 'resolved', by: person });
-    }
+    rows.changeAlert(seq);
+    rows.putAction(seq, { event: 'resolved', by: person });
     rows.end(seq, 'resolved', person);
   }
 

@@ -33,13 +33,12 @@ export function editedContent(
 function withoutButtons(
   edit: Edit,
   record: MessageRecord,
-  { emojis: used, optionIds }: AnnotationRecord,
+  { emojis: used }: AnnotationRecord,
 ): StoredContent | undefined {
   if (record.content?.type === 'urgent') {
     if (edit.content) throw new ChatError('CONTENT_INVALID');
     return record.content;
   }
-  const typed = edit.typed || optionIds !== undefined;
   const input = edit.content ?? contentIn({ ...record, text: edit.text, content: undefined });
   if (input?.type === 'urgent' || input?.type === 'buttons') throw new ChatError('CONTENT_INVALID');
   const kept = keepingParticipants(record.content, input);
@@ -51,19 +50,15 @@ function withoutButtons(
     throw new ChatError('CONTENT_INVALID');
   if (!before || input?.type !== 'poll') {
     // Reactions with numbers become votes, and one person may have given several.
-    const becomesSingle = typed && input?.type === 'poll' && input.single;
+    const becomesSingle = input?.type === 'poll' && input.single;
     if ((before || becomesSingle) && used.some(isVoteKey)) throw new ChatError('POLL_HAS_VOTES');
-    return typed && input ? newContent(input) : undefined;
+    return input && newContent(input);
   }
   const after = editedPoll(before, edit.content ? input : matchedByText(before, input), used);
   const ids = optionIdsOf(after);
   const hasVotes = (id: number): boolean => used.includes(voteKey(id));
   if (after.single && !before.single && ids.some(hasVotes)) throw new ChatError('POLL_HAS_VOTES');
-  if (typed) return after;
-  // In a text, an option's id is its position.
-  for (let id = 1; id <= Math.max(ids.length, before.options.length); id += 1)
-    if (hasVotes(id) && ids[id - 1] !== id) throw new ChatError('UPGRADE_UNFINISHED');
-  return undefined;
+  return after;
 }
 
 /** `used`: the keys that have rows. */
@@ -71,7 +66,7 @@ function editedPoll(before: StoredPoll, input: PollInput, used: readonly string[
   let { lastId } = before;
   const options = input.options.map(({ id = 0, text }) => {
     if (id === 0) {
-      // Version 0.3 takes reactions with numbers that no option has. They must not become votes.
+      // Data of 0.3 can have reactions with numbers that no option has. They must not become votes.
       do lastId += 1;
       while (used.includes(voteKey(lastId)));
     } else if (!optionIdsOf(before).includes(id)) throw new ChatError('POLL_OPTION_NOT_FOUND');

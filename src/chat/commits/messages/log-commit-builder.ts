@@ -289,13 +289,12 @@ export abstract class LogCommitBuilder<
       // The votes of replaced options stay stored.
       if (isWorn && hasOtherOptions) throw new ChatError('EDITS_TOO_MANY');
       if (text !== record.text || hasOtherOptions || hasOtherButtons) {
-        if (versions >= maxEdits && operation.hold === 'limited') throw new ChatError('EDITS_TOO_MANY');
         const mentions = this.editMentions(operation, message);
         // Always later than the previous edit, whatever the clock says, because clients find the latest text
         // by this time.
         const time = Math.max(base.now, record.createTime, record.editTime + 1);
         const change = { text, content, ...mentions, editTime: time, title: this.editedTitle(record, text) };
-        if (versions < maxEdits || operation.hold) messages.edit(message, change);
+        if (versions < maxEdits || operation.isHeld) messages.edit(message, change);
         else messages.rewrite(message, change);
         this.log(seq);
       }

@@ -140,8 +140,6 @@ export type Edit = {
   readonly text: string;
   /** Undefined: the text says what the message is. */
   readonly content?: ContentInput | undefined;
-  /** The store's schema permits typed content. */
-  readonly typed: boolean;
   /** Identifies the edit, so that a repeated call is recognised (edit-marks.ts). */
   readonly mark: string;
   /** Undefined: it replaces any version. */
@@ -149,8 +147,8 @@ export type Edit = {
   /** As in `Append`. */
   readonly membersVersion?: number | undefined;
   readonly usesReserve?: boolean | undefined;
-  /** A legal hold covers the bot's message, so every text is kept. 'limited': the schema permits only `maxEdits` of them. */
-  readonly hold?: 'limited' | 'unlimited' | undefined;
+  /** A legal hold covers the bot's message, so every text is kept. */
+  readonly isHeld?: boolean;
   /** In a group: as in `Append`. */
   readonly mentioned: readonly string[];
   readonly teams?: readonly MentionedTeam[] | undefined;
@@ -163,8 +161,6 @@ export type React = {
   readonly sender: Writer;
   readonly seq: number;
   readonly emoji: string;
-  /** As in `Edit`. Only needed for an emoji that can be a vote. */
-  readonly typed?: boolean;
   readonly remove: boolean;
   readonly resolve: () => void;
   readonly reject: (error: unknown) => void;
@@ -183,9 +179,7 @@ export type AnswerUrgent = Omit<ClosePoll, 'type'> & {
   readonly action: 'acknowledge' | 'acknowledgeAtSource' | 'cancel' | 'resolve' | 'supersede' | AlertChange;
   /** The `openTime` that the person or the source saw, or any earlier time if it had none. Undefined: any opening is meant. */
   readonly seenTime?: Time | undefined;
-  /** The schema permits the rows of `pageTables`. */
-  readonly hasAlerts: boolean;
-  /** A bot resolves the message, and the schema permits a `recovery` row. */
+  /** A bot resolves the message. */
   readonly isRecovery?: boolean;
   /** Numbers of recipients who have left. */
   readonly departed: readonly number[];
@@ -217,11 +211,9 @@ export type Advance = Pick<AnswerUrgent, 'departed'> & {
   readonly mayExpire: boolean;
   /** A notice of the expiry is stored. */
   readonly isExpiryTold: boolean;
-  /** The schema permits a timeline. */
-  readonly hasTimeline: boolean;
 };
 
-/** What a begun attempt has achieved. Needs schema 7. */
+/** What a begun attempt has achieved. */
 export type Verdict = {
   readonly type: 'verdict';
   readonly attempt: number;

@@ -42,7 +42,7 @@ export class ReactionChange {
   }
 
   private vote(poll: StoredPoll, optionId: number): void {
-    const { seq, remove, typed } = this.operation;
+    const { seq, remove } = this.operation;
     const optionIds = optionIdsOf(poll);
     if (!optionIds.includes(optionId)) {
       if (remove) return;
@@ -57,7 +57,7 @@ export class ReactionChange {
     if (changed.length === 0) return;
     if (poll.closed) throw new ChatError('POLL_CLOSED');
     for (const id of changed) this.toggle(voteKey(id), isChosen(id));
-    if (typed) this.messages.setAnnotation(seq, { optionIds });
+    this.messages.setAnnotation(seq, { optionIds });
   }
 
   private orderOf(key: string): number | undefined {

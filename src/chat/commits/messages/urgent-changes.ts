@@ -309,7 +309,7 @@ export class UrgentChanges {
       const added = without(people, known).slice(0, room);
       const begun = [...row.begun, { number, step, dueTime: stepTime }];
       if (added.length > 0 && !earlier) this.rows.putRecipients(seq, step, added);
-      if (change.hasTimeline) this.rows.putEvent(seq, { number, step }, 'stepBegun');
+      this.rows.putEvent(seq, { number, step }, 'stepBegun');
       this.rows.update(seq, { stepsBegun: step });
       const rounds = row.rounds && {
         ...row.rounds,

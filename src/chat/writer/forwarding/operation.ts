@@ -16,7 +16,7 @@ import type { Writer } from '../../people/usernames.js';
  * Nodes forward operations only to a node with the same version. Raise it when an operation or its result changes:
  * another program would ignore the fields that it does not know.
  */
-export const operationsVersion = 8;
+export const operationsVersion = 9;
 
 type Data<T> = Omit<T, 'resolve' | 'reject'>;
 

@@ -1,13 +1,9 @@
-import { outsideRequest } from '../../../storage/kv/read-barrier.js';
 import type { ChangeBatch, Key, Revision } from '../../../storage/kv/store.js';
 import type { ChatContext } from '../../context/chat-context.js';
 import { isGroupId } from '../../context/ids.js';
 import { tables } from '../../tables/tables.js';
-import { firstSchemaWith, hasSchema } from '../../store-access/schema.js';
 import type { RemoteWriter, WriterOptions } from './remote-writer.js';
 
-/** Milliseconds between reads of a schema that does not allow forwarding yet. */
-const schemaInterval = 2_000;
 /** Bounds of a pause, in milliseconds. */
 const [shortestPause, longestPause] = [100, 1_500];
 /** Length of a pause in commits of the node that asks: enough for several nodes to read and commit. */
@@ -33,8 +29,6 @@ type Pause = {
  * to reach the writer, so it asks through the store.
  */
 export class WriterCoordinator {
-  private schemaAllows = false;
-  private nextSchemaRead = 0;
   private node = '';
   private readonly yieldKey = tables.yieldRequest.key();
   private readonly pauses = new Map<string, Pause>();
@@ -44,19 +38,8 @@ export class WriterCoordinator {
     readonly options: WriterOptions = {},
   ) {}
 
-  /** Whether all nodes know epochs and requests to yield. */
-  get enabled(): boolean {
-    if (!this.schemaAllows && this.options.remote && this.context.elapsed() >= this.nextSchemaRead)
-      void outsideRequest(async () => this.readSchema());
-    return this.schemaAllows;
-  }
-
   remote(failed?: readonly RemoteWriter[]): RemoteWriter | undefined {
-    return this.enabled ? this.options.remote?.(failed) : undefined;
-  }
-
-  async start(): Promise<void> {
-    if (this.options.remote) await this.readSchema();
+    return this.options.remote?.(failed);
   }
 
   /** `commitTime`: milliseconds that this node's failed commit has taken. */
@@ -132,12 +115,6 @@ export class WriterCoordinator {
     this.pauses.delete(conversationId);
     clearTimeout(pause?.timer);
     pause?.wake?.();
-  }
-
-  private async readSchema(): Promise<void> {
-    this.nextSchemaRead = this.context.elapsed() + schemaInterval;
-    if (await hasSchema(this.context.store, firstSchemaWith.forwarding).catch(() => false))
-      this.schemaAllows = true;
   }
 }
 

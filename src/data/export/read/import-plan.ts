@@ -1,4 +1,3 @@
-import { tables } from '../../../chat/tables/tables.js';
 import { Commits } from '../../store-io/commits.js';
 import type { CoreLine, Line } from '../../../export-format/export-line.js';
 import { hasType, isCoreLine, isEntryLine } from '../../../export-format/export-line.js';
@@ -32,8 +31,6 @@ export class ImportPlan {
     private readonly done: number,
     /** Number of operations that run at the same time. */
     private readonly width: number,
-    /** The store's schema. */
-    private readonly schema: number,
   ) {}
 
   get full(): boolean {
@@ -53,9 +50,7 @@ export class ImportPlan {
     const rows = content ? [content.row] : this.rowsOf(line);
     if (number <= this.done) return;
     this.line = number;
-    // The history of alerts is derived from lines that an older schema permits too.
-    const hasHistory = this.schema >= tables.alertHistory.sinceSchema;
-    for (const row of rows) if (hasHistory || !tables.alertHistory.has(row.key)) this.commits.add(row);
+    for (const row of rows) this.commits.add(row);
     if (content) this.changes.push({ type: 'storePiece', ...content.piece });
     if (hasType(line, 'ended')) {
       for (const accountId of line.account_ids) this.changes.push({ type: 'endAccount', accountId });

@@ -1,7 +1,6 @@
 import type { RandomBytes } from '../../../chat/context/ids.js';
 import { allowPacking } from '../../../chat/packs/packable-import.js';
 import { readRow } from '../../../chat/store-access/read-rows.js';
-import { readSchema } from '../../../chat/store-access/schema.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { BlobStore } from '../../../storage/blobs/blob-store.js';
 import type { Store } from '../../../storage/kv/store.js';
@@ -63,7 +62,7 @@ async function writeLines(
   note: (line: number) => Promise<void>,
   { open, checked, wait, contents, signal, width = 64 }: ImportOptions,
 ): Promise<void> {
-  const plan = new ImportPlan(done, width, await withRetries(wait, async () => readSchema(store)));
+  const plan = new ImportPlan(done, width);
   const writer = new IdempotentWriter(store, wait);
   const flush = async () => {
     signal?.throwIfAborted();

@@ -8,7 +8,6 @@ import type { ServiceTransaction } from '../../../chat/service/service-transacti
 import { requireAdministrator } from '../../../chat/service/staff-reader.js';
 import type { Actor } from '../../../chat/service/staff.js';
 import { read, readRowPages } from '../../../chat/store-access/read-rows.js';
-import { hasSchema, requireSchema } from '../../../chat/store-access/schema.js';
 import { transact } from '../../../chat/store-access/transaction.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { invitationLimits, isInvited } from '../../../model/content/invitees.js';
@@ -69,7 +68,6 @@ export class EmailInvitations {
     const plan = request.allWaiting ? roster.waiting(actor) : await roster.plan(store, actor, request);
     const chosen = plan.filter(isInvited);
     if (request.validateOnly || chosen.length === 0) return plan.map(resultOf);
-    await requireSchema(store, invitee.sinceSchema);
     if (!addressOnly) await mailer.require();
     const [own] = actor.kind === 'account' ? await readAccounts(store, [actor.accountId]) : [];
     const forGuests = guest || chosen.some((one) => one.guest);
@@ -147,7 +145,7 @@ export class EmailInvitations {
    */
   async noteAddresses(addresses: ReadonlyMap<string, string>): Promise<void> {
     const { store } = this.parts.context;
-    if (addresses.size === 0 || !(await hasSchema(store, invitee.sinceSchema))) return;
+    if (addresses.size === 0) return;
     const accounts = (await readAccounts(store, [...addresses.keys()])).map(({ record }) => record);
     const ids = [...(await unusedAmong(store, accounts))];
     for (let at = 0; at < ids.length; at += batchSize) {

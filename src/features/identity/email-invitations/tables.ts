@@ -60,7 +60,6 @@ export const inviteeTables = {
       failure: text,
       claimant: text,
     }),
-    sinceSchema: 7,
     accountExport: {
       position: 21,
       lines: ({ record: { address } }) => [{ type: 'invitation_address', address }],
@@ -70,12 +69,10 @@ export const inviteeTables = {
   inviteeByAddress: defineTable({
     key: keyIn.service<[addressHash: string, id: string]>('eia'),
     record: defineRecord<object>('invitee with an address', 1, {}),
-    sinceSchema: 7,
   }),
   /** An email to send, or the address of an accepted invitation to mark as verified. */
   inviteeQueue: defineTable({
     key: keyIn.service<[dueTime: Time, id: string]>('eiq'),
     record: defineRecord<object>('queued invitation', 1, {}),
-    sinceSchema: 7,
   }),
 };

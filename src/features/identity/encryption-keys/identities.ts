@@ -5,7 +5,6 @@ import { ChatError } from '../../../chat/errors/chat-error.js';
 import { transactAs } from '../../../chat/people/account-lookup.js';
 import { requireMember } from '../../../chat/people/restrictions.js';
 import { read, readRow } from '../../../chat/store-access/read-rows.js';
-import { requireSchema } from '../../../chat/store-access/schema.js';
 import type { Transaction } from '../../../chat/store-access/transaction.js';
 import { encryptionLimits, historyInbox, maxOpaqueBytes } from '../../../model/content/encryption.js';
 import { day } from '../../../platform/time/durations.js';
@@ -136,7 +135,6 @@ export class Identities {
     checkOpaque(keys, maxOpaqueBytes.key);
     checkOpaque(secrets, maxOpaqueBytes.document);
     checkOpaque(keyProof, maxOpaqueBytes.key);
-    await requireSchema(store, identity.sinceSchema);
     let isAnnounced = false;
     await transactAs(store, accountId, async (tx) => {
       let keptUntil: Time | undefined;

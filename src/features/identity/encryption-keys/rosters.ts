@@ -14,7 +14,6 @@ import { assertNotSilenced, requireMember } from '../../../chat/people/restricti
 import { foldUsername } from '../../../chat/people/username.js';
 import { optimistically } from '../../../chat/store-access/optimistic.js';
 import { read } from '../../../chat/store-access/read-rows.js';
-import { requireSchema } from '../../../chat/store-access/schema.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { changeGroup } from '../../../chat/writer/change-group.js';
 import {
@@ -58,11 +57,10 @@ export class Rosters {
   constructor(private readonly core: Dependencies) {}
 
   async create(caller: Caller, request: NewConversation): Promise<Conversation> {
-    const { context, groups, members, setup } = this.core;
+    const { groups, members, setup } = this.core;
     const { title, topic, handle, history, posting, usernames, direct } = request;
     const entry = checkedEntry(request.entry);
     requireMember(caller);
-    await requireSchema(context.store, rosterEntry.sinceSchema);
     const others = await members.findAccounts(caller, usernames);
     const [peerId] = others;
     const [peer = ''] = usernames.map(foldUsername);

@@ -4,7 +4,6 @@ import { defineRecord, kinds } from '../../../chat/tables/record.js';
 import { defineTable } from '../../../chat/tables/table.js';
 
 const { text, number } = kinds;
-const sinceSchema = 7;
 
 export type DeviceKeys = { readonly deviceId: string; readonly keys: string; readonly fallbackKey: string };
 
@@ -68,7 +67,6 @@ export const encryptionTables = {
       secrets: text,
       proofHash: text,
     }),
-    sinceSchema,
   }),
   dehydrated: defineTable({
     key: keyIn.user('eh'),
@@ -77,7 +75,6 @@ export const encryptionTables = {
       data: text,
       createTime: number,
     }),
-    sinceSchema,
   }),
   /** See replaced-identities.ts. */
   replaced: defineTable({
@@ -91,7 +88,6 @@ export const encryptionTables = {
       replaceTime: number,
       expireTime: number,
     }),
-    sinceSchema,
   }),
   /** It counts only while its session lasts. After a restore, each device publishes its current keys again. */
   device: defineTable({
@@ -101,47 +97,40 @@ export const encryptionTables = {
       identityId: text,
       requestTime: number,
     }),
-    sinceSchema,
     backup: false,
   }),
   /** See `AdvanceDevice` in encryption.proto. */
   deviceMark: defineTable({
     key: keyIn.user<[sessionId: string]>('ek'),
     record: defineRecord<{ readonly mark: string }>('mark of a device', 1, { mark: text }),
-    sinceSchema: 8,
     backup: false,
   }),
   /** How many devices the person has ever had, approved or not. */
   deviceCount: defineTable({
     key: keyIn.user('ev'),
     record: defineRecord<{ readonly count: number }>('number of devices', 1, { count: number }),
-    sinceSchema,
     backup: false,
   }),
   deviceInbox: defineTable({
     key: keyIn.user<[inbox: string]>('ex'),
     record: inboxHead,
-    sinceSchema,
     backup: false,
   }),
   deviceItem: defineTable({
     key: keyIn.user<[inbox: string, itemId: string]>('ey'),
     record: item,
-    sinceSchema,
     backup: false,
   }),
   /** The dehydrated device's inbox and the history inbox. They can hold the only copy of a key. */
-  accountInbox: defineTable({ key: keyIn.user<[inbox: string]>('ea'), record: inboxHead, sinceSchema }),
+  accountInbox: defineTable({ key: keyIn.user<[inbox: string]>('ea'), record: inboxHead }),
   accountItem: defineTable({
     key: keyIn.user<[inbox: string, itemId: string]>('em'),
     record: item,
-    sinceSchema,
   }),
   /** How much each sender has in such an inbox. Like `backupUsage`, it starts at zero after an import. */
   accountShare: defineTable({
     key: keyIn.user<[inbox: string, senderId: string]>('eq'),
     record: usage,
-    sinceSchema,
     export: false,
   }),
   /** Keys of earlier identities stay, so that replacing the identity with a stolen password destroys nothing. */
@@ -151,38 +140,32 @@ export const encryptionTables = {
       firstIndex: number,
       data: text,
     }),
-    sinceSchema,
     backup: 'lasting',
   }),
   backupUsage: defineTable({
     key: keyIn.user<[conversationId: string, identityId: string]>('eu'),
     record: usage,
-    sinceSchema,
     export: false,
   }),
   signature: defineTable({
     key: keyIn.user<[otherId: string]>('es'),
     record: defineRecord<{ readonly signature: string }>('signature of an identity', 1, { signature: text }),
-    sinceSchema,
   }),
   /** A copy of what the person's devices know. They upload it again after an import. */
   trust: defineTable({
     key: keyIn.user<[identityId: string, part: number]>('et'),
     record: defineRecord<RosterEntry>('trusted keys', 1, { statement: text, signature: text }),
-    sinceSchema: 8,
     export: false,
   }),
   /** Written to tell the person's devices of a change. */
   change: defineTable({
     key: keyIn.user('en'),
     record: defineRecord<object>('change of encryption keys', 1, {}),
-    sinceSchema,
     changeEvent: 'encryption',
     backup: false,
   }),
   rosterEntry: defineTable({
     key: keyIn.conversation<[position: number]>('er'),
     record: defineRecord<RosterEntry>('roster entry', 1, { statement: text, signature: text }),
-    sinceSchema,
   }),
 };

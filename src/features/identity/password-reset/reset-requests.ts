@@ -8,7 +8,6 @@ import type { Time } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import type { Actor } from '../../../chat/service/staff.js';
 import { readRow, readRowPages } from '../../../chat/store-access/read-rows.js';
-import { hasSchema } from '../../../chat/store-access/schema.js';
 import { DurableTimers } from '../../../chat/tasks/durable-timers.js';
 import { withJitter } from '../../../platform/retry/back-off.js';
 import { networkOf } from '../../../rpc/limits/client-address.js';
@@ -77,8 +76,7 @@ export class ResetRequests {
   async state(): Promise<{ readonly enabled: boolean; readonly available: boolean }> {
     const { context, mailer } = this.dependencies;
     const enabled = (await readRow(context.store, setting.at()))?.record.enabled ?? true;
-    const available =
-      enabled && (await mailer.check()) && (await hasSchema(context.store, setting.sinceSchema));
+    const available = enabled && (await mailer.check());
     return { enabled, available };
   }
 

@@ -24,7 +24,6 @@ export const passwordResetTables = {
   setting: defineTable({
     key: keyIn.service('wes'),
     record: defineRecord<{ readonly enabled: boolean }>('password reset setting', 1, { enabled: flag }),
-    sinceSchema: 7,
   }),
   emailedLinks: defineTable({
     key: keyIn.service<[accountId: string]>('we'),
@@ -34,7 +33,6 @@ export const passwordResetTables = {
       expireTimes: listOf(number),
       due: number,
     }),
-    sinceSchema: 7,
     // A restore must not bring back a link that was used.
     backup: false,
   }),
@@ -42,7 +40,6 @@ export const passwordResetTables = {
   pendingEmail: defineTable({
     key: keyIn.service<[time: Time, ticket: string, ...PendingEmail]>('wep'),
     record: defineRecord<object>('pending reset email', 1, {}),
-    sinceSchema: 7,
     backup: false,
   }),
 };

@@ -58,7 +58,6 @@ export const scimTables = {
   token: defineTable({
     key: keyIn.service('sct'),
     record: defineRecord<TokenRecord>('SCIM token', 1, { hash: text, formerHash: text, createTime: number }),
-    sinceSchema: 7,
   }),
   activity: defineTable({
     key: keyIn.service('sca'),
@@ -75,7 +74,6 @@ export const scimTables = {
       },
       { failed: { since: 2, before: [] }, failTimes: { since: 2, before: [] } },
     ),
-    sinceSchema: 7,
     backup: false,
   }),
   user: defineTable({
@@ -86,7 +84,6 @@ export const scimTables = {
       createTime: number,
       updateTime: number,
     }),
-    sinceSchema: 7,
     accountExport: {
       position: 85,
       lines: ({ record }) => [{ type: 'scim_user', attributes: JSON.parse(record.attributes) as unknown }],
@@ -96,13 +93,11 @@ export const scimTables = {
   index: defineTable({
     key: keyIn.service<[hash: string, accountId: string]>('sci'),
     record: defineRecord<object>('SCIM index entry', 1, {}),
-    sinceSchema: 7,
   }),
   /** Holds a value that only one may have: a user's `userName`, a group's `displayName`, or a group's team. */
   name: defineTable({
     key: keyIn.service<[hash: string]>('scn'),
     record: defineRecord<{ readonly id: string }>('SCIM name', 1, { id: text }),
-    sinceSchema: 7,
   }),
   /** The username that an owner has chosen for a `userName` that is not provisioned yet. */
   match: defineTable({
@@ -111,19 +106,16 @@ export const scimTables = {
       username: text,
       accountId: text,
     }),
-    sinceSchema: 7,
   }),
   /** SCIM has disabled the account, and so may enable it again. */
   disabled: defineTable({
     key: keyIn.service<[accountId: string]>('scd'),
     record: timeRecord('SCIM deactivation'),
-    sinceSchema: 7,
   }),
   /** The provider wanted to deactivate a protected account. */
   spared: defineTable({
     key: keyIn.service<[accountId: string]>('scs'),
     record: timeRecord('refused SCIM deactivation'),
-    sinceSchema: 7,
   }),
   group: defineTable({
     key: keyIn.service<[id: string]>('scg'),
@@ -136,7 +128,6 @@ export const scimTables = {
       createTime: number,
       updateTime: number,
     }),
-    sinceSchema: 7,
   }),
 };
 

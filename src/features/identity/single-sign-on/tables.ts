@@ -96,7 +96,6 @@ export const signInTables = {
   person: defineTable({
     key: keyIn.signIn<[hash: string]>('p'),
     record: defineRecord<{ readonly accountId: string }>('person at a provider', 1, { accountId: text }),
-    sinceSchema: 3,
   }),
   /** The same, by account. */
   link: defineTable({
@@ -110,7 +109,6 @@ export const signInTables = {
       username: text,
       admitted: flag,
     }),
-    sinceSchema: 3,
     accountExport: {
       position: 80,
       lines: ({ record: { provider, issuer, label, createTime } }) => [
@@ -157,13 +155,11 @@ export const signInTables = {
         objectId: { since: 3, before: undefined },
       },
     ),
-    sinceSchema: 3,
   }),
   /** The sign-in that a code typed by a person belongs to. */
   typedCode: defineTable({
     key: keyIn.signIn<[code: string]>('c'),
     record: defineRecord<{ readonly flowId: string }>('code of a sign-in', 1, { flowId: text }),
-    sinceSchema: 3,
   }),
   session: defineTable({
     key: keyIn.signIn<[accountId: string, sessionId: string]>('s'),
@@ -180,13 +176,11 @@ export const signInTables = {
       },
       { refreshExpireTime: { since: 2, before: 0 } },
     ),
-    sinceSchema: 3,
   }),
   /** A session here, by the provider's own session. The key has everything. */
   sid: defineTable({
     key: keyIn.signIn<[hash: string, accountId: string, sessionId: string]>('d'),
     record: defineRecord<{ readonly createTime: Time }>('session of a provider', 1, { createTime: number }),
-    sinceSchema: 3,
   }),
   /** A message of a provider that was carried out. */
   notice: defineTable({
@@ -202,7 +196,6 @@ export const signInTables = {
       groupIds: listOf(text),
       pending: listOf(text),
     }),
-    sinceSchema: 3,
   }),
   /** Seals what others have entrusted to the service (oidc/token-cipher.ts). */
   sealSecret: defineTable({

@@ -10,7 +10,6 @@ import { findAccount, findProfile } from '../../../chat/people/account-lookup.js
 import { requireMember, assertNotSilenced } from '../../../chat/people/restrictions.js';
 import { foldUsername } from '../../../chat/people/username.js';
 import { readRows } from '../../../chat/store-access/read-rows.js';
-import { firstSchemaWith, requireSchema } from '../../../chat/store-access/schema.js';
 import { deleteRows, transact, tryTransact } from '../../../chat/store-access/transaction.js';
 import type { RefOf } from '../../../chat/tables/table.js';
 import { tables } from '../../../chat/tables/tables.js';
@@ -95,7 +94,6 @@ export class Bots {
     const { bot } = await this.own(caller, request);
     if (available || displayName || picture) assertNotSilenced(caller);
     if (available) requireMember(caller);
-    await requireSchema(this.parts.context.store, firstSchemaWith.sharedBots);
     await this.parts.botProfiles.set(bot.accountId, request);
     if (available !== undefined && available !== (bot.available ?? false)) {
       await this.parts.log.write(caller, available ? 'share' : 'unshare', groupId, bot);
@@ -289,7 +287,6 @@ export class Bots {
     requireUnencrypted(groupId);
     const access = await this.parts.accesses.requireGroup(caller, groupId);
     authorize(access.member, 'own');
-    await requireSchema(this.parts.context.store, tables.bot.sinceSchema);
     return access;
   }
 }

@@ -47,7 +47,6 @@ export const botTables = {
       ...{ queue: listOf(number), failTime: number, retryTime: number, problem: text, stopped: flag },
       ...{ botRun: number, botTime: number },
     }),
-    sinceSchema: 4,
   }),
   maker: defineTable({
     key: keyIn.user<[id: string, createTime: string]>('bmk'),
@@ -56,15 +55,13 @@ export const botTables = {
       createTime: number,
       makerId: text,
     }),
-    sinceSchema: 6,
     export: 'custom',
   }),
-  lastUse: defineTable({ key: keyIn.user('bus'), record: lastUse, sinceSchema: 6, export: 'custom' }),
+  lastUse: defineTable({ key: keyIn.user('bus'), record: lastUse, export: 'custom' }),
   /** `groupId`: '' for all the bot's groups. */
   lastRead: defineTable({
     key: keyIn.user<[groupId: string]>('brd'),
     record: lastUse,
-    sinceSchema: 7,
     backup: false,
   }),
 };

@@ -58,7 +58,6 @@ export const importJobTables = {
       changeTime: kinds.number,
       seenTime: kinds.number,
     }),
-    sinceSchema: 7,
     backup: false,
   }),
   /** The job's choices and its report, as compressed JSON in pieces. Written together with the job. */
@@ -67,7 +66,6 @@ export const importJobTables = {
     record: defineRecord<{ readonly bytes: Uint8Array }>('piece of an import document', 1, {
       bytes: kinds.bytes,
     }),
-    sinceSchema: 7,
     backup: false,
   }),
 };

@@ -1,5 +1,4 @@
 import type { Core } from '../../../chat/chat-host.js';
-import { nameInShortcode } from '../../../model/custom-emoji.js';
 import { importLimits } from '../../../model/imports.js';
 import type { ImportMembers, ImportMessages, ImportTarget } from '../../../model/imports.js';
 import type { AccountDecisions } from '../../workspace/admin/account-decisions.js';
@@ -13,8 +12,6 @@ import { Staff } from '../../../chat/service/staff.js';
 import type { Actor } from '../../../chat/service/staff.js';
 import { requireFinished } from '../../../chat/store-access/import-state.js';
 import { read } from '../../../chat/store-access/read-rows.js';
-import { requireSchema } from '../../../chat/store-access/schema.js';
-import { emojiTables } from '../../messaging/emoji/tables.js';
 import type { FileOptions } from '../../messaging/files/file-options.js';
 import { DepartedMembers } from './departed-members.js';
 import { forEach } from './existing-profile.js';
@@ -28,7 +25,6 @@ import { readImported } from './imported-part.js';
 import { ImportedPeople } from './imported-people.js';
 import type { ReadyMessage } from './imported-rows.js';
 import { MergedGroups } from './merged-groups.js';
-import { importTables } from './tables.js';
 import { UnclaimedAccounts } from './unclaimed-accounts.js';
 
 type Dependencies = Pick<
@@ -127,14 +123,12 @@ export class ImportStore {
         await this.authorize(actor, request.place.source, true);
         const { id } = await this.merges.destinationOf(request.place, false);
         checkMessages(request);
-        await this.requireSchemaFor(request.messages);
         const messages = await this.attach(id, request);
         return (isGroupId(id) ? this.groups : this.directs).append(id, request, messages);
       },
       changes: async (request) => {
         await this.authorize(actor, request.place.source, !request.validateOnly);
         checkChanges(request);
-        await this.requireSchemaFor([request]);
         const { id } = await this.merges.destinationOf(request.place, request.validateOnly);
         return this.changes.apply(id, request);
       },
@@ -143,13 +137,6 @@ export class ImportStore {
         return this.addMembers(request);
       },
     };
-  }
-
-  private async requireSchemaFor(
-    messages: readonly Pick<ImportMessages['messages'][number], 'reactions'>[],
-  ): Promise<void> {
-    if (messages.some(({ reactions }) => reactions.some(({ emoji }) => nameInShortcode(emoji) !== undefined)))
-      await requireSchema(this.parts.context.store, emojiTables.emoji.sinceSchema);
   }
 
   private async addMembers(request: ImportMembers) {
@@ -187,7 +174,6 @@ export class ImportStore {
     const [staff, marker] = await read(context.store, [tables.staff.at(), tables.importMarker.at()]);
     new Staff(staff?.record).requireOwner(actor);
     requireFinished(marker);
-    await requireSchema(context.store, importTables.person.sinceSchema);
     const name = hashOfKey(source, actor.kind === 'account' ? actor.accountId : `operator ${actor.name}`);
     if (!writes || context.elapsed() - (this.logged.get(name) ?? -Infinity) < loggedFor) return;
     await service.change({ apply: (draft) => draft.log(actor, { action: 'import.run', before: source }) });

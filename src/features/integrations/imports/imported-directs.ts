@@ -10,7 +10,6 @@ import { noEntry } from '../../../chat/membership/conversation-entries.js';
 import { emptyHead, isBlocking } from '../../../chat/membership/direct-heads.js';
 import { othersUpTo, readDirect } from '../../../chat/membership/direct-records.js';
 import { putMessage, readMessage } from '../../../chat/message-log/message-log.js';
-import { firstSchemaWith, hasSchema } from '../../../chat/store-access/schema.js';
 import { tryTransact } from '../../../chat/store-access/transaction.js';
 import type { Transaction } from '../../../chat/store-access/transaction.js';
 import { fileWrites } from '../../../chat/tables/attached-file.js';
@@ -91,7 +90,7 @@ export class ImportedDirects {
     );
   }
 
-  /** The stored threads that these messages continue. Undefined while direct conversations can't have any. */
+  /** The stored threads that these messages continue. Undefined: no message is a reply in a thread. */
   private async threadsFor(
     id: string,
     state: DirectState | undefined,
@@ -99,7 +98,7 @@ export class ImportedDirects {
   ): Promise<ThreadBase | undefined> {
     const { store } = this.context;
     const named = new Set(messages.map(({ threadSeq }) => threadSeq).filter((seq) => seq > 0));
-    if (named.size === 0 || !(await hasSchema(store, firstSchemaWith.directThreads))) return undefined;
+    if (named.size === 0) return undefined;
     const needs = [...named].filter((seq) => seq <= afterSeq).map((seq) => ({ seq }));
     return state ? readDirectThreads(store, id, state, needs, new Map()) : noThreads;
   }

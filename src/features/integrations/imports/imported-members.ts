@@ -9,9 +9,8 @@ import { GroupEntries, noGroupEntry } from '../../../chat/membership/group-entri
 import type { Newcomer } from '../../../chat/membership/group-entries.js';
 import { plainMessage } from '../../../chat/message-log/message-log.js';
 import { foldUsername } from '../../../chat/people/username.js';
-import { firstSchemaWith, hasSchema } from '../../../chat/store-access/schema.js';
 import { readIn } from '../../../chat/tables/group-tables.js';
-import type { GroupEntryRecord, GroupRecord, MemberRecord } from '../../../chat/tables/group-tables.js';
+import type { GroupEntryRecord, MemberRecord } from '../../../chat/tables/group-tables.js';
 import type { MessageRecord } from '../../../chat/tables/tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { changeGroup } from '../../../chat/writer/change-group.js';
@@ -117,10 +116,6 @@ export class ImportedMembers {
     request: ImportMembers,
     merged: boolean,
   ): Promise<void> {
-    const preview = await hasSchema(this.context.store, firstSchemaWith.groupPreviews);
-    const archive =
-      request.archive === true && (await hasSchema(this.context.store, firstSchemaWith.archivedGroups));
-    const archivePreview = archive && (await hasSchema(this.context.store, firstSchemaWith.archivePreviews));
     await changeGroup(this.writers.group(groupId), {
       names: request.members.map(({ username }) => foldUsername(username)),
       weight: 6 + 3 * newcomers.length,
@@ -130,7 +125,7 @@ export class ImportedMembers {
         const isFirst = draft.group.owners.length === 0;
         const fresh = newcomers.filter((one) => isStranger(rowOf(draft, one)));
         const numbers = admit(draft, fresh, []);
-        if (isFirst) appoint(draft, fresh, { ...request, archive }, { preview, archivePreview });
+        if (isFirst) appoint(draft, fresh, request);
         else if (merged && request.ownSeq === 0) backfill(draft, fresh);
         // A group that is in use sees who comes.
         else for (const number of numbers) announce(draft, number, 'joined', 0);
@@ -154,12 +149,11 @@ function backfill(draft: GroupCommitBuilder, fresh: readonly Newcomer[]): void {
   for (const row of fresh.flatMap((one) => rowOf(draft, one) ?? [])) draft.setMember({ ...row, since });
 }
 
-/** For the members of a group's first import. `preview`: a public group can be read before joining, as in the other chat. */
+/** For the members of a group's first import. A public group can be read before joining, as in the other chat. */
 function appoint(
   draft: GroupCommitBuilder,
   fresh: readonly Newcomer[],
   { members, finish, open, archive }: ImportMembers,
-  { preview, archivePreview }: Pick<GroupRecord, 'preview' | 'archivePreview'>,
 ): void {
   backfill(draft, fresh);
   const present = members.flatMap((one) => {
@@ -171,9 +165,8 @@ function appoint(
     if (moderator && draft.group.moderators.length < mostModerators) setRole(draft, row, 'moderator');
   if (!owner) return;
   setRole(draft, owner.row, 'owner');
-  if (open && draft.group.handle !== '') draft.setGroup({ ...draft.group, join: 'open', preview });
-  if (archive)
-    draft.setGroup({ ...draft.group, readOnly: true, archivePreview: archivePreview && draft.group.preview });
+  if (open && draft.group.handle !== '') draft.setGroup({ ...draft.group, join: 'open', preview: true });
+  if (archive) draft.setGroup({ ...draft.group, readOnly: true, archivePreview: draft.group.preview });
 }
 
 /** Adds a message about the group. Its time is not the present, so that more history can follow it. */

@@ -6,7 +6,6 @@ import { newAccountId } from '../../../chat/context/ids.js';
 import { isRefusal } from '../../../chat/errors/chat-error.js';
 import type { ProfileStore } from '../../../chat/people/profile-store.js';
 import { cleanDisplayName, cleanLabel } from '../../../chat/people/profile-text.js';
-import { firstSchemaWith, hasSchema } from '../../../chat/store-access/schema.js';
 import { maxJobTitle } from '../../../model/limits.js';
 import { foldUsername, validateUsername } from '../../../chat/people/username.js';
 import type { ImportedPersonRecord } from './tables.js';
@@ -171,11 +170,7 @@ export class ImportedPeople {
     const { id, username } = created;
     const { displayName, title = '', timeZone = '', inactive } = person;
     if (displayName + title + timeZone !== '' && created.displayName === '' && created.state === 'active') {
-      const hasTitles = await hasSchema(this.context.store, firstSchemaWith.profileDetails);
-      const details = {
-        title: hasTitles ? cleanLabel(title, maxJobTitle) : undefined,
-        defaultTimeZone: timeZone,
-      };
+      const details = { title: cleanLabel(title, maxJobTitle), defaultTimeZone: timeZone };
       await this.profiles.set({ accountId: id }, { displayName, ...details });
     }
     await this.decisions.place(username, { reads: [place] }, (tx, account, [current]) => {

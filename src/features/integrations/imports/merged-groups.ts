@@ -10,7 +10,6 @@ import { requireWritable } from '../../../chat/membership/group-permissions.js';
 import { memberPages } from '../../../chat/membership/member-pages.js';
 import { readMessages } from '../../../chat/message-log/message-log.js';
 import { readRow } from '../../../chat/store-access/read-rows.js';
-import { requireSchema } from '../../../chat/store-access/schema.js';
 import { transact } from '../../../chat/store-access/transaction.js';
 import { changeGroup } from '../../../chat/writer/change-group.js';
 import type { ConversationWriters } from '../../../chat/writer/conversation-writers.js';
@@ -53,7 +52,6 @@ export class MergedGroups {
   /** Throws UPGRADE_UNFINISHED, GROUP_ARCHIVED or CONVERSATION_NOT_FOUND. */
   async merge(groupId: string, { place, createTime }: ImportGroup): Promise<void> {
     const { store } = this.context;
-    await requireSchema(store, importTables.merge.sinceSchema);
     const row = importTables.merge.at(hashOfKey(place.source, place.key));
     await transact(store, async (tx) => {
       const stored = await tx.readRow(row);

@@ -22,12 +22,10 @@ export const importTables = {
       mark: kinds.text,
       complete: kinds.flag,
     }),
-    sinceSchema: 4,
   }),
   /** The existing group that has the history of another chat's channel, by a hash of the channel's key. It outlasts the group. */
   merge: defineTable({
     key: keyIn.service<[hash: string]>('mg'),
     record: defineRecord<{ readonly groupId: string }>('merged channel', 1, { groupId: kinds.text }),
-    sinceSchema: 7,
   }),
 };

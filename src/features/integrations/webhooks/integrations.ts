@@ -4,7 +4,6 @@ import { ChatError } from '../../../chat/errors/chat-error.js';
 import { readOwnGroups } from '../../../chat/membership/own-groups.js';
 import { callerProfile, transactAs } from '../../../chat/people/account-lookup.js';
 import { read, readRow, readRows } from '../../../chat/store-access/read-rows.js';
-import { requireSchema } from '../../../chat/store-access/schema.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { unmarked } from '../../../model/bots.js';
 import type { Bot, BotToken } from '../../../model/bots.js';
@@ -91,7 +90,6 @@ export class Integrations {
     const { context, bots } = this.parts;
     assertNotSilenced(caller);
     await this.requireOwner(caller, conversationId);
-    await requireSchema(context.store, integrations.sinceSchema);
     const isNamed = ({ username }: Bot): boolean =>
       unmarked(username).toLowerCase() === unmarked(name).toLowerCase();
     const existing = (await groupBots(context.store, conversationId)).find(isNamed);
@@ -113,7 +111,6 @@ export class Integrations {
     const { bot, token } = await this.require(caller, request);
     const rules = request.rules && checkedRules(request.rules);
     if (jsonFields) checkJsonFields(jsonFields);
-    await requireSchema(context.store, integrations.sinceSchema);
     await auditLog.write(caller, 'rules', conversationId, bot, tokenName(token));
     await transactAs(context.store, bot.accountId, async (tx) => {
       const before = settingsOf(token, (await tx.readRow(integrations.at(bot.accountId, id)))?.record);
@@ -130,7 +127,6 @@ export class Integrations {
   async replaceUrl(caller: BotOwner, target: IntegrationTarget): Promise<NewIntegration> {
     const { conversationId, id: tokenId } = target;
     const { bot, token, settings } = await this.require(caller, target);
-    await requireSchema(this.parts.context.store, integrations.sinceSchema);
     const made = await this.addToken(caller, conversationId, bot, token, settings);
     await this.parts.bots.revokeToken(caller, { conversationId, name: bot.username, tokenId });
     return made;

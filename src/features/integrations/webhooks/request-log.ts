@@ -5,7 +5,6 @@ import { unlessUnreadable } from '../../../chat/errors/unreadable-pack.js';
 import { transactAs } from '../../../chat/people/account-lookup.js';
 import { findBotHome } from '../../../chat/people/bot-homes.js';
 import { read, readRows } from '../../../chat/store-access/read-rows.js';
-import { hasSchema } from '../../../chat/store-access/schema.js';
 import { deleteIfUnchanged } from '../../../chat/store-access/transaction.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { RowOf } from '../../../chat/tables/table.js';
@@ -61,8 +60,7 @@ export class RequestLog {
     if (seq > 0 && example.length > 0)
       slots.set('example', { seq, alerts: [{ title: '', labels: example, links: [] }] });
     try {
-      if (await hasSchema(this.core.context.store, requests.sinceSchema))
-        await this.put(bot, keyScope, format, slots);
+      await this.put(bot, keyScope, format, slots);
     } catch (err) {
       // The log may be on the disk that is full.
       if (!isOutOfSpace(err))

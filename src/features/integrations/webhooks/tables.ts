@@ -78,7 +78,6 @@ export const integrationTables = {
       rules: kindOf<AlertRules>(rules),
       jsonFields: kindOf<JsonFields>(jsonFields),
     }),
-    sinceSchema: 8,
     export: 'custom',
   }),
   request: defineTable({
@@ -91,7 +90,6 @@ export const integrationTables = {
       alerts: kindOf<readonly AlertFields[]>(alerts),
       isMinor: flag,
     }),
-    sinceSchema: 8,
     backup: false,
   }),
 };

@@ -4,7 +4,6 @@ import { callerProfile } from '../../../chat/people/account-lookup.js';
 import { assertNotSilenced } from '../../../chat/people/restrictions.js';
 import { foldUsername } from '../../../chat/people/username.js';
 import { readRow } from '../../../chat/store-access/read-rows.js';
-import { requireSchema } from '../../../chat/store-access/schema.js';
 import { tryTransact } from '../../../chat/store-access/transaction.js';
 import type { RowOf } from '../../../chat/tables/table.js';
 import { tables } from '../../../chat/tables/tables.js';
@@ -121,7 +120,6 @@ export class Webhooks {
   async enqueue(caller: Caller, post: KeyedPost, isAbandoned?: () => boolean): Promise<void> {
     const { store } = this.parts.context;
     const [webhook, settings] = await Promise.all([this.begin(caller), readSettings(store, caller)]);
-    await requireSchema(store, tables.escalation.sinceSchema);
     // Two tools can use the same key, so a key belongs to its token, as in PagerDuty.
     const event = {
       ...post.event,

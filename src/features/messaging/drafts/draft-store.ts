@@ -7,7 +7,6 @@ import { Pagination } from '../../../chat/pagination/pagination.js';
 import { callerProfile, transactAs } from '../../../chat/people/account-lookup.js';
 import { read } from '../../../chat/store-access/read-rows.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { requireSchema } from '../../../chat/store-access/schema.js';
 import type { RowOf } from '../../../chat/tables/table.js';
 import type { Draft } from '../../../model/types.js';
 import { draftTables } from './tables.js';
@@ -38,7 +37,6 @@ export class DraftStore {
     checkConversationId(id);
     requireUnencrypted(id);
     if (text !== '') checkText(text);
-    await requireSchema(store, draftTables.draft.sinceSchema);
     const place = draftTables.draft.at(accountId, id);
     return transactAs(store, accountId, async (tx) => {
       await this.core.accesses.require(caller, id);

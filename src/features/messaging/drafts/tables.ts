@@ -19,7 +19,6 @@ export const draftTables = {
   draft: defineTable({
     key: keyIn.user<[conversationId: string]>('d'),
     record: defineRecord<DraftRecord>('draft', 1, { text, version: number, saveTime: number }),
-    sinceSchema: 3,
     changeEvent: {
       list: 'drafts',
       live: ({ parts: [, conversationId], record }) => draftEvent({ conversationId, ...record }),
@@ -35,7 +34,6 @@ export const draftTables = {
   head: defineTable({
     key: keyIn.user('dn'),
     record: defineRecord<HeadRecord>('count of drafts', 1, { lastVersion: number, removed: text }),
-    sinceSchema: 3,
     changeEvent: {
       list: 'drafts',
       live: ({ record: { removed, lastVersion } }) =>

@@ -16,7 +16,6 @@ import { assertNotSilenced, requireMember } from '../../../chat/people/restricti
 import type { EmojiRecord } from './tables.js';
 import type { Actor } from '../../../chat/service/staff.js';
 import { read, readRow } from '../../../chat/store-access/read-rows.js';
-import { requireSchema } from '../../../chat/store-access/schema.js';
 import { emojiUse } from '../../../chat/tables/file-tables.js';
 import { emojiReasons } from './reasons.js';
 import { emojiTables } from './tables.js';
@@ -89,7 +88,6 @@ export class EmojiStore {
     const { store } = this.core.context;
     if (!isEmojiName(name)) throw new ChatError(emojiReasons.EMOJI_NAME_INVALID);
     if ((await loadEmojiNames())(name) !== undefined) throw new ChatError(emojiReasons.EMOJI_NAME_TAKEN);
-    await requireSchema(store, emojiTables.emoji.sinceSchema);
     return (await readRow(store, emojiTables.emoji.at(name)))?.record;
   }
 

@@ -11,19 +11,16 @@ export const emojiTables = {
   emoji: defineTable({
     key: keyIn.service<[name: string]>('em'),
     record: defineRecord<EmojiRecord>('emoji', 1, { name: text, fileId: text, creatorId: text }),
-    sinceSchema: 6,
   }),
   /** The index by picture, for downloads and the collector. */
   byFile: defineTable({
     key: keyIn.service<[fileId: string, name: string]>('emf'),
     record: defineRecord<object>('picture of an emoji', 1, {}),
-    sinceSchema: 6,
   }),
   /** Written with every change, for the event streams. */
   head: defineTable({
     key: keyIn.service('emn'),
     record: defineRecord<object>('head of emoji', 1, {}),
-    sinceSchema: 6,
     changeEvent: { list: 'emoji', everybody: true },
   }),
 };

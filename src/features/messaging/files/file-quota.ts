@@ -1,9 +1,7 @@
 import type { Store } from '../../../storage/kv/store.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { callerProfile } from '../../../chat/people/account-lookup.js';
-import { packTables } from '../../../chat/packs/pack-tables.js';
 import type { OldUpload } from '../../../chat/packs/upload-merges.js';
-import { hasSchema } from '../../../chat/store-access/schema.js';
 import { read, readRow, readRows } from '../../../chat/store-access/read-rows.js';
 import { transact } from '../../../chat/store-access/transaction.js';
 import type { Transaction } from '../../../chat/store-access/transaction.js';
@@ -81,7 +79,6 @@ export class FileQuota {
 
   /** Gives a file its row back, so that `free` finds it. Call this before deleting a file that was sent. */
   async unsettle({ id, record: { ownerId, size } }: OldUpload): Promise<void> {
-    if (!(await hasSchema(this.store, packTables.uploads.sinceSchema))) return;
     await transact(this.store, async (tx) => {
       const { row, sum } = await readSpace(tx, ownerId, id);
       // The file is read last. If another node deletes and frees it after that, the sum changes and the commit fails.

@@ -9,7 +9,6 @@ import type { Caller, FileInfo, Page, SentFiles } from '../../../chat/context/ty
 import { ChatError, isRefusal } from '../../../chat/errors/chat-error.js';
 import { assertNotSilenced } from '../../../chat/people/restrictions.js';
 import { optimistically } from '../../../chat/store-access/optimistic.js';
-import { requireSchema } from '../../../chat/store-access/schema.js';
 import { asRefusal } from './blob-errors.js';
 import { FileAccess, requireFileId } from './file-access.js';
 import { FileLinks } from './file-links.js';
@@ -21,7 +20,6 @@ import { listSentFiles } from './sent-files.js';
 import type { SentFilesRequest } from './sent-files.js';
 import { checkFileSize, createFile, deleteFile, fileView, readFile } from './stored-file.js';
 import type { StoredFile } from './stored-file.js';
-import { quotaTables } from './tables.js';
 import { Transfers } from './transfers.js';
 import { nameAndKind } from './upload-kind.js';
 import { Uploads } from './uploads.js';
@@ -59,12 +57,11 @@ export class FileStore {
     if (clientFileId === '') throw new ChatError(fileReasons.CLIENT_FILE_ID_MISSING);
     if (!clientIdPattern.test(clientFileId)) throw new ChatError(fileReasons.CLIENT_FILE_ID_INVALID);
     checkFileSize(size, this.options.limits.file);
-    await requireSchema(store, quotaTables.file.sinceSchema);
     const reach = caller.reach === 'all' ? caller.reach : undefined;
     const id = fileIdOf(caller.accountId, clientFileId, reach);
     const known = await readFile(store, id);
     if (known) return this.again(known, size);
-    const named = await nameAndKind(store, request);
+    const named = nameAndKind(request);
     await this.takeSpace(caller, id, size);
     const file = await createFile(store, id, {
       ownerId: caller.accountId,

@@ -20,14 +20,12 @@ export const quotaTables = {
       { size: number, leaving: flag },
       { leaving: { since: 2, before: undefined } },
     ),
-    sinceSchema: 3,
     backup: 'lasting',
     export: 'derived',
   }),
   sum: defineTable({
     key: keyIn.user('fn'),
     record: defineRecord<SumRecord>('space of files', 1, { files: number, bytes: number }),
-    sinceSchema: 3,
     export: 'derived',
   }),
 };

@@ -3,22 +3,14 @@ import { fitsKind } from '../../../model/content/file-kind.js';
 import type { Media } from '../../../model/content/file-kind.js';
 import { legacyKindOfName } from '../../../model/content/legacy.js';
 import { cleanFileName } from '../../../model/file-name.js';
-import type { Store } from '../../../storage/kv/store.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import type { FileRecord } from '../../../chat/tables/file-tables.js';
 import { isStoredKind } from '../../../chat/tables/stored-kind.js';
-import { hasSchema } from '../../../chat/store-access/schema.js';
 import type { NewFileRequest } from './files.js';
 import { fileReasons } from './reasons.js';
 
-/** The first schema in which the record of a file can have a kind. */
-const kindsSchema = 6;
-
-/** What to store of a new file. Before schema 6, only its name tells its kind. Throws FILE_KIND_INVALID. */
-export async function nameAndKind(
-  store: Pick<Store, 'read'>,
-  request: NewFileRequest,
-): Promise<Pick<FileRecord, 'name' | 'kind'>> {
+/** What to store of a new file. Throws FILE_KIND_INVALID. */
+export function nameAndKind(request: NewFileRequest): Pick<FileRecord, 'name' | 'kind'> {
   const { kind } = request;
   const name = cleanFileName(request.name);
   if (!kind || (kind.type === 'ordinary' && !legacyKindOfName(name))) return { name, kind: null };
@@ -26,7 +18,7 @@ export async function nameAndKind(
   const likelyType = `${kind.type === 'sticker' ? 'image' : 'audio'}/${name.slice(name.lastIndexOf('.') + 1)}`;
   return {
     name: kind.type === 'ordinary' ? name : fallbackName(kind, likelyType),
-    kind: (await hasSchema(store, kindsSchema)) ? kind : null,
+    kind,
   };
 }
 

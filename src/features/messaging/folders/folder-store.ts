@@ -7,7 +7,6 @@ import { ChatError } from '../../../chat/errors/chat-error.js';
 import { decodeGroupAccess } from '../../../chat/membership/access.js';
 import { transactAs } from '../../../chat/people/account-lookup.js';
 import { read } from '../../../chat/store-access/read-rows.js';
-import { requireSchema } from '../../../chat/store-access/schema.js';
 import type { Transaction } from '../../../chat/store-access/transaction.js';
 import { folderReasons } from './reasons.js';
 import { folderTables } from './tables.js';
@@ -119,7 +118,6 @@ export class FolderStore {
     work: (tx: Transaction, folders: readonly StoredFolder[]) => T | Promise<T>,
   ): Promise<T> {
     const { store } = this.core.context;
-    await requireSchema(store, folderTables.head.sinceSchema);
     return transactAs(store, accountId, async (tx) => {
       const { folders, head } = await readFolders(store, accountId);
       tx.check(folderTables.head.at(accountId), head);

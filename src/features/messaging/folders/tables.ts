@@ -18,7 +18,6 @@ export const folderTables = {
   folder: defineTable({
     key: keyIn.user<[folderId: string]>('lf'),
     record: defineRecord<FolderRecord>('folder', 1, { id: text, name: text, collapsed: flag, order: number }),
-    sinceSchema: 6,
   }),
   /** A conversation in a folder. */
   entry: defineTable({
@@ -27,13 +26,11 @@ export const folderTables = {
       folderId: text,
       conversationId: text,
     }),
-    sinceSchema: 6,
   }),
   /** Checked and written with every change to the folders. Only its revision matters. */
   head: defineTable({
     key: keyIn.user('lh'),
     record: defineRecord<{ readonly changeTime: number }>('head of folders', 1, { changeTime: number }),
-    sinceSchema: 6,
     changeEvent: 'folders',
     export: 'derived',
   }),

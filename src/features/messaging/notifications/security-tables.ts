@@ -30,7 +30,6 @@ export const securityTables = {
       address: text,
       keptUntil: number,
     }),
-    sinceSchema: 8,
     backup: false,
   }),
 };

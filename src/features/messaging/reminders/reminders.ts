@@ -6,7 +6,6 @@ import { ChatError } from '../../../chat/errors/chat-error.js';
 import { requireMessage } from '../../../chat/message-views/require-message.js';
 import { callerProfile, transactAs } from '../../../chat/people/account-lookup.js';
 import { readRows } from '../../../chat/store-access/read-rows.js';
-import { requireSchema } from '../../../chat/store-access/schema.js';
 import { transact } from '../../../chat/store-access/transaction.js';
 import type { RowRef } from '../../../chat/tables/table.js';
 import { tables } from '../../../chat/tables/tables.js';
@@ -51,7 +50,6 @@ export class Reminders {
     const { store } = this.core.context;
     const record = { conversationId, seq, remindTime, due: false };
     checkConversationId(conversationId);
-    await requireSchema(store, reminder.sinceSchema);
     await requireMessage(store, this.core.views, accountId, record);
     await this.put(reminder.at(accountId, conversationId, seq), record, [
       remindTime,
@@ -64,7 +62,6 @@ export class Reminders {
   async setText({ accountId }: Caller, { id, text, remindTime }: TextReminderRequest): Promise<void> {
     if (!clientIdPattern.test(id) || !isReminderText(text))
       throw new ChatError(reminderReasons.REMINDER_INVALID);
-    await requireSchema(this.core.context.store, textReminder.sinceSchema);
     await this.put(textReminder.at(accountId, id), { id, text, remindTime, due: false }, [
       remindTime,
       accountId,

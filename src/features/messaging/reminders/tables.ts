@@ -18,7 +18,6 @@ export const reminderTables = {
       remindTime: number,
       due: flag,
     }),
-    sinceSchema: 6,
     accountExport: {
       position: 110,
       ownOnly: true,
@@ -35,7 +34,6 @@ export const reminderTables = {
       remindTime: number,
       due: flag,
     }),
-    sinceSchema: 7,
     accountExport: {
       position: 170,
       ownOnly: true,
@@ -48,7 +46,6 @@ export const reminderTables = {
   head: defineTable({
     key: keyIn.user('rmn'),
     record: defineRecord<object>('head of reminders', 1, {}),
-    sinceSchema: 6,
     changeEvent: 'reminders',
     export: 'derived',
   }),
@@ -56,6 +53,5 @@ export const reminderTables = {
   timer: defineTable({
     key: keyIn.service<[time: number, accountId: string, conversationId: string, seq: number]>('rm'),
     record: defineRecord<object>('timer of a reminder', 1, {}),
-    sinceSchema: 6,
   }),
 };

@@ -6,7 +6,6 @@ import { requireMessage } from '../../../chat/message-views/require-message.js';
 import { Pagination } from '../../../chat/pagination/pagination.js';
 import { callerProfile, transactAs } from '../../../chat/people/account-lookup.js';
 import { read } from '../../../chat/store-access/read-rows.js';
-import { requireSchema } from '../../../chat/store-access/schema.js';
 import type { SavedMessage } from '../../../model/types.js';
 import { savedReasons } from './reasons.js';
 import { savedTables } from './tables.js';
@@ -30,7 +29,6 @@ export class SavedStore {
     const { store, now } = this.core.context;
     const { conversationId, seq, remove } = request;
     checkConversationId(conversationId);
-    await requireSchema(store, saved.sinceSchema);
     if (!remove) await requireMessage(store, this.core.views, accountId, request);
     const place = saved.at(accountId, conversationId, seq);
     await transactAs(store, accountId, async (tx) => {

@@ -1,8 +1,6 @@
 import { createHash } from 'node:crypto';
 
 const maxClientMessageId = 64;
-/** The first schema that permits `isExtendedId`. */
-export const extendedIdsSchema = 6;
 
 /** The same ids as for a message that is sent at once. */
 export function isScheduledId(id: string): boolean {

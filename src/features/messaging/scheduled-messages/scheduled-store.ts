@@ -1,6 +1,5 @@
 import type { Core } from '../../../chat/chat-host.js';
 import { requireUnencrypted } from '../../../chat/context/ids.js';
-import { schemaForThreads } from '../../../chat/threads/threads.js';
 import { maxScheduleDelay, maxScheduled } from '../../../model/scheduled.js';
 import type { ScheduledChange, ScheduledMessage } from '../../../model/scheduled.js';
 import { checkedTitle } from '../../../chat/commits/threads/thread-title.js';
@@ -15,9 +14,8 @@ import { scheduledTables, timerOf } from './tables.js';
 import type { ScheduledRecord } from './tables.js';
 import { optimistically } from '../../../chat/store-access/optimistic.js';
 import { readRow, readRows } from '../../../chat/store-access/read-rows.js';
-import { requireSchema } from '../../../chat/store-access/schema.js';
 import { scheduledReasons } from './reasons.js';
-import { extendedIdsSchema, isExtendedId, isScheduledId } from './scheduled-id.js';
+import { isScheduledId } from './scheduled-id.js';
 import type { ScheduledJob } from './scheduled-job.js';
 import { ScheduledRows } from './scheduled-rows.js';
 
@@ -45,13 +43,8 @@ export class ScheduledStore {
     assertNotSilenced(caller);
     checkText(text);
     const title = request.title ? checkedTitle(request.title) : '';
-    await requireSchema(
-      this.core.context.store,
-      isExtendedId(id) ? extendedIdsSchema : scheduledTables.message.sinceSchema,
-    );
     const { conversationId, peerId = '' } = await this.core.directs.resolve(caller, request.target);
     requireUnencrypted(conversationId);
-    if (threadSeq > 0) await requireSchema(this.core.context.store, schemaForThreads(conversationId));
     if (peerId === '') await this.core.accesses.requireWritable(caller, conversationId);
     const content = { conversationId, peerId, text, sendTime, replyTo, threadSeq, alsoToGroup, title };
     const record = await optimistically(async () => {

@@ -37,7 +37,6 @@ export const scheduledTables = {
       state: oneOf('waiting', 'sending', 'refused'),
       ...{ refusal: text, knownSeq: maybe(number), ticket: text },
     }),
-    sinceSchema: 5,
     accountExport: {
       position: 90,
       ownOnly: true,
@@ -50,14 +49,12 @@ export const scheduledTables = {
   head: defineTable({
     key: keyIn.user('on'),
     record: defineRecord<{ readonly count: number }>('count of scheduled messages', 1, { count: number }),
-    sinceSchema: 5,
     changeEvent: 'scheduled',
     export: 'derived',
   }),
   timer: defineTable({
     key: keyIn.service<TimerKey>('e'),
     record: defineRecord<object>('timer of a scheduled message', 1, {}),
-    sinceSchema: 5,
   }),
   /** Exists from a rewind until the messages are held that came due before the service started again. */
   reopening: defineTable({

@@ -8,7 +8,6 @@ import { fileView, readFile } from '../files/stored-file.js';
 import { callerProfile } from '../../../chat/people/account-lookup.js';
 import { toFile } from '../../../chat/tables/attached-file.js';
 import { readRow, readRows } from '../../../chat/store-access/read-rows.js';
-import { hasSchema, requireSchema } from '../../../chat/store-access/schema.js';
 import { transact } from '../../../chat/store-access/transaction.js';
 import type { Transaction } from '../../../chat/store-access/transaction.js';
 import { tables } from '../../../chat/tables/tables.js';
@@ -93,13 +92,11 @@ export class StickerStore {
   /** For retention: takes over the stickers in a person's notes, and returns the notes that have to stay for now. */
   async rescue(accountId: string): Promise<readonly number[]> {
     const { store, logger } = this.core.context;
-    if (await hasSchema(store, stickerTables.sticker.sinceSchema)) {
-      // Neither a full store nor a disabled account may stop retention.
-      await this.current(accountId).catch((err: unknown) => {
-        if (isRefusal(err, 'SESSION_ENDED')) return;
-        logger.warn({ err, accountId }, "could not migrate the stickers in someone's notes to self yet");
-      });
-    }
+    // Neither a full store nor a disabled account may stop retention.
+    await this.current(accountId).catch((err: unknown) => {
+      if (isRefusal(err, 'SESSION_ENDED')) return;
+      logger.warn({ err, accountId }, "could not migrate the stickers in someone's notes to self yet");
+    });
     const head = await readRow(store, stickerTables.head.at(accountId));
     const seqs = await this.notes.candidates(accountId, head?.record.notesSeq ?? 0);
     return (await this.notes.among(accountId, seqs)).map(({ seq }) => seq);
@@ -115,7 +112,6 @@ export class StickerStore {
   }
 
   private async current(accountId: string): Promise<Collection> {
-    await requireSchema(this.core.context.store, stickerTables.sticker.sinceSchema);
     let collection = await this.read(accountId);
     const seqs = await this.notes.candidates(accountId, collection.notesSeq);
     const notes = await this.notes.among(accountId, seqs);

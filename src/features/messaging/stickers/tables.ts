@@ -20,7 +20,6 @@ export const stickerTables = {
   sticker: defineTable({
     key: keyIn.user<[fileId: string]>('j'),
     record: defineRecord<StickerRecord>('sticker', 1, { file: isAttachedFile, order: kinds.number }),
-    sinceSchema: 6,
     accountExport: {
       position: 100,
       lines: ({ record }) => [{ type: 'sticker', files: [accountFileFields(toFile(record.file))] }],
@@ -30,7 +29,6 @@ export const stickerTables = {
   head: defineTable({
     key: keyIn.user('jn'),
     record: defineRecord<HeadRecord>('head of stickers', 1, { notesSeq: kinds.number }),
-    sinceSchema: 6,
     changeEvent: 'stickers',
   }),
 };

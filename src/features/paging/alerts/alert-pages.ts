@@ -4,7 +4,6 @@ import { ChatError, isRefusal } from '../../../chat/errors/chat-error.js';
 import { unlessUnreadable } from '../../../chat/errors/unreadable-pack.js';
 import type { MessageStore } from '../../../chat/messages/message-store.js';
 import type { SendRequest } from '../../../chat/messages/messages.js';
-import { hasSchema } from '../../../chat/store-access/schema.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { isUrgencyRefused } from '../../../chat/urgent/urgent-messages.js';
 import { chargeUrgentSend, urgentSendName } from '../../../chat/urgent/urgent-rate.js';
@@ -12,7 +11,6 @@ import { stormLimits } from '../../../model/bots.js';
 import type { UrgentState } from '../../../model/content/urgent.js';
 import { CoveredAlerts } from './covered-alerts.js';
 import { MergedAlerts } from './merged-alerts.js';
-import { alertTables } from './tables.js';
 import type { AlertSender, PageLimit } from './alert-sender.js';
 import { readRow } from '../../../chat/store-access/read-rows.js';
 import { alertLimits } from '../../../model/content/alert-limits.js';
@@ -52,23 +50,22 @@ export class AlertPages {
     request: AlertRequest,
   ): Promise<SentAlert> {
     const { context, messages } = this.core;
-    const canMerge = await hasSchema(context.store, alertTables.storm.sinceSchema);
     let message: Message;
     try {
-      const isAlone = !canMerge || (await this.reservePage(bot, request, ownPages));
+      const isAlone = await this.reservePage(bot, request, ownPages);
       message = await messages.send(
         bot,
         isAlone ? { ...request, content: { type: 'urgent', mode: 'any' } } : request,
       );
     } catch (error) {
       if (!(error instanceof ChatError && isUrgencyRefused(error))) throw error;
-      if (!canMerge || !isLimit(error)) {
+      if (!isLimit(error)) {
         context.logger.warn(
           { err: error },
           'posting an alert as a normal message because it could not be made urgent',
         );
         // Under the same id, a repeated send could not tell this message from a merged one.
-        const clientMessageId = `${request.clientMessageId}${canMerge ? ':plain' : ''}`;
+        const clientMessageId = `${request.clientMessageId}:plain`;
         return this.warn(
           bot,
           request,
@@ -79,8 +76,6 @@ export class AlertPages {
       message = await messages.send(bot, request);
     }
     if (!lacksUrgency(message)) return { message, pages: !message.deleted };
-    // A repeated send returns the ordinary message of an earlier try, without the refusal.
-    if (!canMerge) return this.warn(bot, request, message);
     await this.merged.add(message);
     return { message, pages: true };
   }
@@ -187,7 +182,7 @@ export class AlertPages {
     bot: Caller,
     request: SendRequest,
     message: Message,
-    reason?: string,
+    reason: string,
   ): Promise<SentAlert> {
     if (lacksUrgency(message))
       await sendWarning(this.core.messages, bot, { ...request, text: warning, replyTo: message.seq }, reason);

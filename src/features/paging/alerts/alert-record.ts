@@ -59,15 +59,6 @@ export type AlertRecord = {
   readonly isUnpaged: boolean;
 };
 
-const sinceSchema8 = {
-  groupId: '',
-  names: [],
-  startTime: 0,
-  endTime: 0,
-  pageTime: 0,
-  resolveTime: 0,
-} as const;
-
 export const blankAlert: AlertRecord = {
   id: '',
   step: 0,
@@ -87,7 +78,12 @@ export const blankAlert: AlertRecord = {
   urgentSeq: 0,
   urgentIds: [],
   urgentCount: 0,
-  ...sinceSchema8,
+  groupId: '',
+  names: [],
+  startTime: 0,
+  endTime: 0,
+  pageTime: 0,
+  resolveTime: 0,
   isUnpaged: true,
 };
 
@@ -151,11 +147,6 @@ export const alertRecord: RecordType<AlertRecord> = {
     };
   },
 };
-
-/** The record as it can be stored before schema 8. */
-export function inOlderForm(record: AlertRecord): AlertRecord {
-  return { ...record, ...sinceSchema8 };
-}
 
 export function isUnfinished(record: AlertRecord): boolean {
   return record.text !== '' || record.reply !== '' || record.urgentAction !== '';

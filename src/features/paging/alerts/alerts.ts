@@ -6,7 +6,6 @@ import { unlessUnreadable } from '../../../chat/errors/unreadable-pack.js';
 import { callerProfile, transactAs } from '../../../chat/people/account-lookup.js';
 import { optimistically } from '../../../chat/store-access/optimistic.js';
 import { readRow } from '../../../chat/store-access/read-rows.js';
-import { hasSchema } from '../../../chat/store-access/schema.js';
 import { tryTransact } from '../../../chat/store-access/transaction.js';
 import type { RefOf } from '../../../chat/tables/table.js';
 import { tables } from '../../../chat/tables/tables.js';
@@ -16,7 +15,7 @@ import { never } from '../../integrations/bots/accounts/bot-tokens.js';
 import type { Report } from './alert-event.js';
 import { unmarked } from './alert-notes.js';
 import { AlertPages } from './alert-pages.js';
-import { blankAlert, hashOf, inOlderForm, isUnfinished } from './alert-record.js';
+import { blankAlert, hashOf, isUnfinished } from './alert-record.js';
 import type { AlertRecord } from './alert-record.js';
 import { AlertRoom } from './alert-room.js';
 import type { AlertSender } from './alert-sender.js';
@@ -207,8 +206,7 @@ export class Alerts {
     // The step would wait until the channel is reopened, and then page for an alert that may have recovered.
     if (rows[0]) requireWritable(rows[0].record);
     const knownSeq = access.head.seq;
-    const whole = { ...after, groupId, knownSeq };
-    const record = (await hasSchema(store, tables.firing.sinceSchema)) ? whole : inOlderForm(whole);
+    const record = { ...after, groupId, knownSeq };
     const place = row ?? free;
     const result = await tryTransact(store, async (tx) => {
       tx.check(tables.profile.at(caller.accountId), await callerProfile(store, caller.accountId));

@@ -1,7 +1,6 @@
 import type { ChatContext } from '../../../chat/context/chat-context.js';
 import type { Message } from '../../../chat/context/types.js';
 import { read, readRows } from '../../../chat/store-access/read-rows.js';
-import { hasSchema } from '../../../chat/store-access/schema.js';
 import { deleteRows, transact } from '../../../chat/store-access/transaction.js';
 import type { Transaction } from '../../../chat/store-access/transaction.js';
 import type { RefOf, RowOf, RowRange } from '../../../chat/tables/table.js';
@@ -77,13 +76,11 @@ export class MergedAlerts {
     const known = await transact(store, async (tx) => {
       const storms = await this.storms(groupId, botId);
       for (const storm of storms) tx.delete(placeIn(storm));
-      if (await hasSchema(store, ended.sinceSchema)) {
-        if (seq > endMemory) tx.delete(ended.between([groupId, botId, 0], [groupId, botId, seq - endMemory]));
-        tx.put(ended.at(groupId, botId, seq), {});
-        // The row is deleted with the bot's last storm, so it needs one.
-        if (!storms.some((storm) => this.isRecent(storm)))
-          this.keep(tx, storms[0]?.parts ?? [groupId, botId, ''], storms[0]);
-      }
+      if (seq > endMemory) tx.delete(ended.between([groupId, botId, 0], [groupId, botId, seq - endMemory]));
+      tx.put(ended.at(groupId, botId, seq), {});
+      // The row is deleted with the bot's last storm, so it needs one.
+      if (!storms.some((storm) => this.isRecent(storm)))
+        this.keep(tx, storms[0]?.parts ?? [groupId, botId, ''], storms[0]);
       tx.useReserve();
       return new Set(storms.map(({ parts }) => parts[2]));
     });

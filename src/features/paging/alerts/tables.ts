@@ -49,7 +49,6 @@ export const alertTables = {
   post: defineTable({
     key: keyIn.user<[subject: string, id: string]>('wa'),
     record: alertRecord,
-    sinceSchema: 4,
     export: false,
   }),
   storm: defineTable({
@@ -58,19 +57,16 @@ export const alertTables = {
       ...{ knownSeq: number, pageSeq: number, lastSeq: number, count: number, firing: number },
       ...{ expiredSeq: number, pageTime: number, time: number },
     }),
-    sinceSchema: 7,
   }),
   /** An alert that waits for a storm's page, or whose page is open. */
   merged: defineTable({
     key: keyIn.bots<[...StormId, seq: number]>('m'),
     record: defineRecord<object>('merged alert', 1, {}),
-    sinceSchema: 7,
   }),
   /** A merged or held alert that no longer needs a page. It keeps a slow node from merging the alert. */
   ended: defineTable({
     key: keyIn.bots<[groupId: string, botId: string, seq: number]>('me'),
     record: defineRecord<object>('ended alert', 1, {}),
-    sinceSchema: 8,
     backup: false,
   }),
   /** Written by the feature `monitors`, and declared here because all alerts obey it. */
@@ -80,13 +76,11 @@ export const alertTables = {
       ...{ sourceKind: oneOf(...alertSourceKinds), sourceId: text, startTime: number, endTime: number },
       ...{ reason: text, creatorId: text },
     }),
-    sinceSchema: 7,
   }),
   /** An alert that pages once no window covers it. The key ends with that of its `post` row. `monitorId`: '' for none. */
   held: defineTable({
     key: keyIn.bots<[groupId: string, botId: string, subject: string, id: string]>('mh'),
     record: defineRecord<{ readonly monitorId: string }>('held alert', 1, { monitorId: text }),
-    sinceSchema: 7,
   }),
   /** An alert that still fires after its storm's page has stopped ringing. That page covers `firstSeq` to `lastSeq`. */
   covered: defineTable({
@@ -97,6 +91,5 @@ export const alertTables = {
       readonly lastSeq: number;
       readonly time: Time;
     }>('covered alert', 1, { pageSeq: number, firstSeq: number, lastSeq: number, time: number }),
-    sinceSchema: 7,
   }),
 };

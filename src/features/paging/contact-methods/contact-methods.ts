@@ -4,7 +4,6 @@ import { ChatError } from '../../../chat/errors/chat-error.js';
 import { callerProfile } from '../../../chat/people/account-lookup.js';
 import { clearRange } from '../../../chat/store-access/clear-range.js';
 import { read } from '../../../chat/store-access/read-rows.js';
-import { requireSchema } from '../../../chat/store-access/schema.js';
 import { transact } from '../../../chat/store-access/transaction.js';
 import { contactAddress, contactLimits } from '../../../model/content/contact-methods.js';
 import type { Contacts, ContactsUpdate, NewContactMethod } from '../../../model/content/contact-methods.js';
@@ -71,7 +70,6 @@ export class ContactMethods {
     await this.requireKind(kind);
     requireDelay(delaySeconds);
     const address = this.addressOf(wish);
-    await requireSchema(context.store, contactTables.contacts.sinceSchema);
     const isSame = (one: StoredMethod): boolean => one.kind === kind && one.address === address;
     const requireRoom = ({ methods }: ContactsRecord): void => {
       if (!methods.some(isSame) && methods.length >= contactLimits.methods)

@@ -141,7 +141,6 @@ export const contactTables = {
       withText: flag,
       language: oneOf('en', 'de'),
     }),
-    sinceSchema: 7,
     changeEvent: { list: 'contacts', recipient: (accountId) => accountId, catchUp: false },
     accountExport: {
       position: 210,
@@ -164,7 +163,6 @@ export const contactTables = {
       callsPerDay: number,
       workspaceCallsPerDay: number,
     }),
-    sinceSchema: 7,
   }),
   /** `page`: see `pageKey`. After a restore, the page's next attempt starts all methods again. */
   ladder: defineTable({
@@ -181,7 +179,6 @@ export const contactTables = {
       isCounted: flag,
       rungs: listOf(isRung),
     }),
-    sinceSchema: 7,
     backup: false,
   }),
   /** The page that a reply with this code acknowledges. */
@@ -191,14 +188,12 @@ export const contactTables = {
       page: text,
       time: number,
     }),
-    sinceSchema: 7,
     backup: false,
   }),
   /** `owner`: an account's id, or `workspace`. */
   usage: defineTable({
     key: keyIn.service<[owner: string, counter: string]>('cmu'),
     record: defineRecord<UsageRecord>('count of sends', 1, { slots: listOf(listOf(number)) }),
-    sinceSchema: 7,
     backup: false,
   }),
   provider: defineTable({
@@ -209,7 +204,6 @@ export const contactTables = {
       cause: text,
       time: number,
     }),
-    sinceSchema: 7,
     backup: false,
   }),
   providerSetup: defineTable({
@@ -222,12 +216,10 @@ export const contactTables = {
       voice: flag,
       needsSecret: flag,
     }),
-    sinceSchema: 8,
   }),
   providerSecret: defineTable({
     key: keyIn.service<[provider: ProviderName]>('cmvs'),
     record: defineRecord<SecretRecord>('secret of a paging provider', 1, { login: text, secret: text }),
-    sinceSchema: 8,
     // It can spend the account's money, and sign acknowledgments.
     backup: false,
   }),

@@ -4,7 +4,6 @@ import { findAccount, findProfile } from '../../../chat/people/account-lookup.js
 import { readTeams } from '../../../chat/people/team-lookup.js';
 import { foldUsername } from '../../../chat/people/username.js';
 import { read, readRowPages } from '../../../chat/store-access/read-rows.js';
-import { requireSchema } from '../../../chat/store-access/schema.js';
 import { transact } from '../../../chat/store-access/transaction.js';
 import type { AccountRecord } from '../../../chat/tables/account-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
@@ -30,7 +29,6 @@ export async function resolveAudience(
   to: readonly string[],
   email: boolean,
 ): Promise<DrillAudience> {
-  if (email) await requireSchema(store, drillTables.delivery.sinceSchema);
   if (to.length > drillLimits.names || to.some((name) => name.length > 64))
     throw new ChatError(drillReasons.DRILL_INVALID);
   const names = [...new Set(to.map((name) => foldUsername(name.replace(/^@/, ''))))];

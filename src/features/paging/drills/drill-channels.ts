@@ -1,7 +1,6 @@
 import type { Core } from '../../../chat/chat-host.js';
 import { Semaphore } from '../../../chat/concurrency/semaphore.js';
 import { readSuspensions } from '../../../chat/service/suspension.js';
-import { hasSchema } from '../../../chat/store-access/schema.js';
 import { DeliveryLog } from '../../../chat/urgent/delivery-log.js';
 import type { DeliveryResult } from '../../../model/content/urgent-timeline.js';
 import { drillLimits } from '../../../model/drill.js';
@@ -148,10 +147,9 @@ export class DrillChannels {
     const table = drillTables.delivery;
     const guard = drillTables.result.at(drill.id, accountId);
     const label = { attempt: number, stage: number === 1 ? 'send' : 'repeat', step: 0 } as const;
-    if (await hasSchema(store, table.sinceSchema))
-      await this.log.add<[string, string]>({ table, prefix: [drill.id, accountId], guard }, [
-        { ...label, time: now(), recipient: accountId, method, result },
-      ]);
+    await this.log.add<[string, string]>({ table, prefix: [drill.id, accountId], guard }, [
+      { ...label, time: now(), recipient: accountId, method, result },
+    ]);
     const reach = method === 'push' ? reaches[result] : undefined;
     if (reach)
       await updateRow(store, guard, (row) => {

@@ -5,7 +5,6 @@ import { staffReader } from '../../../chat/service/staff-reader.js';
 import type { ServiceStore } from '../../../chat/service/service-store.js';
 import type { Actor } from '../../../chat/service/staff.js';
 import { read, readRow } from '../../../chat/store-access/read-rows.js';
-import { requireSchema } from '../../../chat/store-access/schema.js';
 import { drillLimits } from '../../../model/drill.js';
 import type { DrillList, DrillResult, DrillSchedule } from '../../../model/drill.js';
 import { day } from '../../../platform/time/durations.js';
@@ -123,6 +122,5 @@ export class DrillStore {
 
   private async admit(actor: Actor): Promise<void> {
     await staffReader(this.context.store, actor).read([]);
-    await requireSchema(this.context.store, drillTables.drill.sinceSchema);
   }
 }

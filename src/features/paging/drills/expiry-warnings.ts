@@ -3,7 +3,6 @@ import { confirmedTime } from '../../../chat/context/confirmed-time.js';
 import { isSuspended } from '../../../chat/service/suspension.js';
 import { importUnfinished } from '../../../chat/store-access/import-state.js';
 import { read, readRow, readRows } from '../../../chat/store-access/read-rows.js';
-import { hasSchema } from '../../../chat/store-access/schema.js';
 import { deleteIfUnchanged, transact } from '../../../chat/store-access/transaction.js';
 import type { SessionRecord } from '../../../chat/tables/session-tables.js';
 import type { RowOf } from '../../../chat/tables/table.js';
@@ -43,7 +42,7 @@ export class ExpiryWarnings {
   async round(isWanted: () => boolean = () => true): Promise<void> {
     const { context } = this.parts;
     const { store } = context;
-    if (!(await hasSchema(store, expiryWarning.sinceSchema)) || (await importUnfinished(store))) return;
+    if (await importUnfinished(store)) return;
     for await (const people of activePeople(store)) {
       const ranges = people.map(({ id }) => tables.session.range(id));
       const sessions = await read(store, ranges);

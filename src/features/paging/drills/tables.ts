@@ -44,7 +44,6 @@ export const drillTables = {
       },
       added,
     ),
-    sinceSchema: 6,
     changeEvent: { list: 'drill', everybody: true, live: () => undefined },
   }),
   result: defineTable({
@@ -55,7 +54,6 @@ export const drillTables = {
       reach: oneOf(...drillReaches),
       answerTime: maybe(number),
     }),
-    sinceSchema: 6,
     changeEvent: { list: 'drill', recipient: (_, accountId) => accountId, catchUp: false },
   }),
   schedule: defineTable({
@@ -70,7 +68,6 @@ export const drillTables = {
       },
       added,
     ),
-    sinceSchema: 6,
   }),
   expiryWarning: defineTable({
     key: keyIn.service<[accountId: string, sessionId: string]>('drw'),
@@ -79,12 +76,10 @@ export const drillTables = {
       pushed: number,
       mailed: number,
     }),
-    sinceSchema: 6,
     backup: false,
   }),
   delivery: defineTable({
     key: keyIn.service<[drillId: string, accountId: string, ...position: TimelinePosition]>('drt'),
     record: timelineEntry,
-    sinceSchema: 7,
   }),
 };

@@ -22,7 +22,7 @@ const listing = { ...session, bots: 'read', breakGlass: true } as const;
 export const alertRoutes: Routes<Services> = [
   unary(method.resolveUrgent, 'change', resolving, async (call, request, caller) => {
     await requireOwnMessage(call.chat, caller, requestOf(request));
-    return { message: encodeMessage(await call.chat.urgent.resolveByHand(caller, requestOf(request))) };
+    return { message: encodeMessage(await call.chat.urgent.resolve(caller, requestOf(request))) };
   }),
 
   unary(method.snoozeUrgent, 'change', working, async (call, request, caller) => {

@@ -113,8 +113,7 @@ export class AttemptDelivery {
     const state = (): string => `${aim && results.outcome(aim, context.elapsed())} ${results.reach}`;
     const isNews = (): boolean => committed !== state();
     const judge = async (): Promise<boolean> => {
-      const isJudged = attempt.needsVerdict && (await escalations.hasTimeline());
-      if (isJudged) aim ??= await escalations.aim(target, attempt);
+      if (attempt.needsVerdict) aim ??= await escalations.aim(target, attempt);
       if (aim && !(await this.mayJudge(results, aim))) return false;
       const [current, { reach }] = [state(), results];
       const outcome = aim && results.outcome(aim, context.elapsed());
@@ -156,8 +155,7 @@ export class AttemptDelivery {
     const { context, escalations } = this.parts;
     const deliveries = [...unrecorded];
     try {
-      if (deliveries.length > 0 && (await escalations.hasTimeline()))
-        await escalations.record(target, deliveries);
+      if (deliveries.length > 0) await escalations.record(target, deliveries);
       unrecorded.splice(0, deliveries.length);
       return true;
     } catch (error) {

@@ -7,8 +7,6 @@ import type { GroupAccess } from '../../../chat/membership/access.js';
 import { authorize, requireWritable } from '../../../chat/membership/group-permissions.js';
 import { readPolicy, resolvePolicy } from '../../../chat/membership/read-policy.js';
 import { readRow } from '../../../chat/store-access/read-rows.js';
-import { requireSchema } from '../../../chat/store-access/schema.js';
-import { isExtendedPolicy } from '../../../chat/tables/policy-tables.js';
 import type { PolicyRecord } from '../../../chat/tables/policy-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { teamNamesIn } from '../../../chat/urgent/step-teams.js';
@@ -67,7 +65,6 @@ export class EscalationPolicies {
     const access = await accesses.requireGroup(caller, groupId);
     authorize(access.member, 'own');
     if (isEncryptedDirect(groupId)) throw new ChatError('ENCRYPTION_EXCLUDES');
-    await requireSchema(store, tables.escalationPolicy.sinceSchema);
     if (
       policy.steps.some(({ teamsWithheld }) => teamsWithheld) ||
       (caller.guest && isHiddenFromGuests(policy))
@@ -76,9 +73,6 @@ export class EscalationPolicies {
     const request = { caller, access, policy, knowsNextIn };
     let decision = await this.decide(request);
     const steps = decision.rules?.steps ?? [];
-    if (decision.rules?.pageAgainSeconds) await requireSchema(store, tables.reopening.sinceSchema);
-    if (decision.rules && isExtendedPolicy(decision.rules))
-      await requireSchema(store, tables.sharedPolicy.sinceSchema);
     await requireTeams(store, steps, context.now());
     for (const { hookId } of steps) if (hookId) await escalationHooks.require(groupId, hookId);
     const actor = await usernames.writer(caller);
@@ -132,7 +126,6 @@ export class EscalationPolicies {
       throw new ChatError(escalationReasons.ESCALATION_TEAMS_DENIED);
     const name = policy.shared ?? current.shared;
     if (name) {
-      await requireSchema(store, tables.sharedPolicy.sinceSchema);
       const rules = await requireSharedRules(store, name);
       const isChoice = policy.shared !== undefined && policy.steps.length === 0;
       if (

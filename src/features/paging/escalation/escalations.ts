@@ -6,7 +6,6 @@ import { isGroupId } from '../../../chat/context/ids.js';
 import type { Time } from '../../../chat/context/types.js';
 import { urgentIn } from '../../../chat/message-log/message-content.js';
 import { read, readRow, readIntactRows, readRows } from '../../../chat/store-access/read-rows.js';
-import { hasSchema } from '../../../chat/store-access/schema.js';
 import { tryTransact } from '../../../chat/store-access/transaction.js';
 import { isReadable } from '../../../chat/tables/readable-ranges.js';
 import { tables } from '../../../chat/tables/tables.js';
@@ -51,11 +50,6 @@ export class Escalations {
     this.log = new DeliveryLog(parts.context.store);
   }
 
-  /** Whether attempts are recorded and fall through. Older nodes could not read the rows. */
-  async hasTimeline(): Promise<boolean> {
-    return hasSchema(this.parts.context.store, tables.timelineEntry.sinceSchema);
-  }
-
   async list(): Promise<readonly OpenEscalation[]> {
     const { store } = this.parts.context;
     // Reopened messages can exceed the limit of open ones, and of one read.
@@ -81,8 +75,7 @@ export class Escalations {
     } else if (state.isOutdated) {
       const isExpiryTold = await this.tellEnd(state, 'page-unanswered');
       await this.commit(target, { type: 'stop', state: 'expired', isExpiryTold });
-    } else if (lead > 0 && (await this.hasTimeline()))
-      await this.commit(target, { type: 'setBack', repeatTime: row.repeatTime, lead });
+    } else if (lead > 0) await this.commit(target, { type: 'setBack', repeatTime: row.repeatTime, lead });
     else if (dueTimeOf(row) > time) return toOpen(target, row);
     else await this.commit(target, await this.advanceOf(state));
     const after = await readRow(context.store, tables.escalation.at(target.conversationId, target.seq));
@@ -205,9 +198,8 @@ export class Escalations {
     await admitStandIns(this.parts, state, row.stepsBegun + Number(step !== undefined));
     const members = step && (await membersOfStep(context.store, id, step, time));
     const dropsLeavers = isGroupId(id) && urgentIn(record)?.mode === 'each';
-    const hasTimeline = await this.hasTimeline();
     const subject = { conversationId: id, seq, sender: record.sender, stepsBegun: row.stepsBegun };
-    const onDuty = hasTimeline ? await onDutyFor(context, subject, row.steps) : [];
+    const onDuty = await onDutyFor(context, subject, row.steps);
     // An opening can begin in a later round, and then its steps have run before too.
     const hasRun =
       step !== undefined &&
@@ -230,7 +222,6 @@ export class Escalations {
       departed: dropsLeavers ? await departedAmong(context.store, id, row.addressed) : [],
       mayExpire,
       isExpiryTold: mayExpire && (await this.tellEnd(state, 'page-unanswered')),
-      hasTimeline,
       onDuty,
       owners: ownersTimeOf(row) <= time ? await this.ownersOf(state) : undefined,
     };
@@ -250,7 +241,7 @@ export class Escalations {
     if (state.row.acknowledged.length > 0 || urgentIn(state.record)?.state !== 'open') return false;
     const occasion = state.isStopped ? stopOf(state.row) : state.row.startTime;
     const told = await tellAbout(this.parts.notices, state, kind, occasion);
-    return told !== undefined && this.hasTimeline();
+    return told !== undefined;
   }
 
   private async commit({ conversationId, seq }: UrgentTarget, change: Escalate['change']): Promise<void> {

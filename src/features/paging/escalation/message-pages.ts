@@ -118,7 +118,7 @@ export class MessagePages implements PageSource {
 
   /** The same for people who can no longer answer, because they have left or are disabled. False: call it again later. */
   async checkLeavers(target: UrgentTarget): Promise<boolean> {
-    const { context, escalations } = this.dependencies;
+    const { context } = this.dependencies;
     const state = await loadOpenEscalation(this.dependencies, target);
     if (!state || state.row.lastAttempt === 0 || state.row.fallback === 'notice') return true;
     // Before the first step, one acknowledgement keeps a message from falling through.
@@ -129,7 +129,7 @@ export class MessagePages implements PageSource {
       waiting,
       present.map(({ number }) => number),
     );
-    if (leavers.length === 0 || !(await escalations.hasTimeline())) return true;
+    if (leavers.length === 0) return true;
     if (isUndecided(state)) return false;
     await this.judgeAgain(
       state,

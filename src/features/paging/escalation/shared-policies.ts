@@ -15,7 +15,6 @@ import type { Actor } from '../../../chat/service/staff.js';
 import { conversationIds, groupRange } from '../../../chat/store-access/conversation-ids.js';
 import { optimistically } from '../../../chat/store-access/optimistic.js';
 import { read, readRow } from '../../../chat/store-access/read-rows.js';
-import { requireSchema } from '../../../chat/store-access/schema.js';
 import { transact } from '../../../chat/store-access/transaction.js';
 import type { PolicyRecord, SharedPolicyRecord } from '../../../chat/tables/policy-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
@@ -52,7 +51,6 @@ export class SharedPolicies {
     const { context, service } = this.core;
     const { store } = context;
     const name = checkedName(settings.name);
-    await requireSchema(store, tables.sharedPolicy.sinceSchema);
     const by = await this.describe(actor);
     const { record, canEdit } = await optimistically(async () => {
       const [row, head] = await read(store, [tables.sharedPolicy.at(name), tables.logHead.at()]);

@@ -7,6 +7,5 @@ export const escalationTables = {
   notified: defineTable({
     key: keyIn.service<[conversationId: string, seq: number, accountId: string]>('un'),
     record: defineRecord<object>('notified person', 1, {}),
-    sinceSchema: 6,
   }),
 };

@@ -10,7 +10,6 @@ import { requireWritable } from '../../../chat/membership/group-permissions.js';
 import { validateTitle } from '../../../chat/people/profile-text.js';
 import { assertNotSilenced, requireMember } from '../../../chat/people/restrictions.js';
 import { read, readRow } from '../../../chat/store-access/read-rows.js';
-import { requireSchema } from '../../../chat/store-access/schema.js';
 import { transact } from '../../../chat/store-access/transaction.js';
 import type { Transaction } from '../../../chat/store-access/transaction.js';
 import { tables } from '../../../chat/tables/tables.js';
@@ -61,7 +60,6 @@ export class Declarations {
       isGroupId(conversationId) && isEncrypted(conversationId) && !isEncryptedDirect(conversationId);
     if (visibility === 'encrypted' ? !isChannel : conversationId !== '')
       throw new ChatError(incidentReasons.INCIDENT_CHANNEL_INVALID);
-    await requireSchema(this.core.context.store, incident.sinceSchema);
     const { id, existing } = isChannel
       ? await this.adopt(caller, conversationId, request)
       : await this.create(caller, request);

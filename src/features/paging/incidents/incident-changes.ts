@@ -8,7 +8,6 @@ import type { Access } from '../../../chat/membership/access.js';
 import { requireWritable } from '../../../chat/membership/group-permissions.js';
 import { assertNotSilenced } from '../../../chat/people/restrictions.js';
 import { foldUsername, validateAnyName } from '../../../chat/people/username.js';
-import { requireSchema } from '../../../chat/store-access/schema.js';
 import { transact } from '../../../chat/store-access/transaction.js';
 import type { Transaction } from '../../../chat/store-access/transaction.js';
 import { tables } from '../../../chat/tables/tables.js';
@@ -118,7 +117,6 @@ export class IncidentChanges {
   ): Promise<void> {
     const { context, accesses, usernames } = this.core;
     assertNotSilenced(caller);
-    await requireSchema(context.store, incident.sinceSchema);
     const member = tables.member.at(id, await usernames.of(caller.accountId));
     await transact(context.store, async (tx) => {
       const { access, rows } = await accesses.read(caller, id, [incident.at(id), tables.group.at(id)]);

@@ -95,7 +95,6 @@ export const incidentTables = {
       },
       { pageTime: { since: 2, before: 0 }, answerTime: { since: 2, before: 0 } },
     ),
-    sinceSchema: 8,
     changeEvent: {
       list: 'incidents',
       members: true,
@@ -113,7 +112,6 @@ export const incidentTables = {
       status: oneOf('', ...incidentStatuses),
       lead: number,
     }),
-    sinceSchema: 8,
   }),
   mark: defineTable({
     key: keyIn.conversation<[seq: number]>('icm'),
@@ -124,12 +122,10 @@ export const incidentTables = {
       timeline: flag,
       followUp: flag,
     }),
-    sinceSchema: 8,
   }),
   attached: defineTable({
     key: keyIn.conversation<[alertConversationId: string, seq: number]>('ica'),
     record: defineRecord<AttachedRecord>('alert of an incident', 1, { time: number, by: number, number }),
-    sinceSchema: 8,
   }),
 
   // The rest only helps to find incidents. The rows above decide.
@@ -142,24 +138,20 @@ export const incidentTables = {
       reminded: listOf(text),
       remindTime: number,
     }),
-    sinceSchema: 8,
   }),
   /** Written before `active` is deleted. It stays if the incident is reopened. */
   past: defineTable({
     key: keyIn.service<[declareTime: Time, incidentId: string]>('icp'),
     record: defineRecord<object>('past incident', 1, {}),
-    sinceSchema: 8,
   }),
   /** Written before the alert is attached, and kept when it is detached. Without an incident, it is a reservation. */
   link: defineTable({
     key: keyIn.service<[alertConversationId: string, seq: number, incidentId: string]>('icl'),
     record: defineRecord<{ readonly time: Time }>('link from an alert to an incident', 1, { time: number }),
-    sinceSchema: 8,
   }),
   /** Written with each `link`. */
   linkHead: defineTable({
     key: keyIn.service('icn'),
     record: defineRecord<object>('head of links to incidents', 1, {}),
-    sinceSchema: 8,
   }),
 };

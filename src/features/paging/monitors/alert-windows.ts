@@ -8,7 +8,6 @@ import { readAccounts } from '../../../chat/people/account-lookup.js';
 import { cleanLabel } from '../../../chat/people/profile-text.js';
 import { assertNotSilenced } from '../../../chat/people/restrictions.js';
 import { readRow, readRows } from '../../../chat/store-access/read-rows.js';
-import { requireSchema } from '../../../chat/store-access/schema.js';
 import { transact } from '../../../chat/store-access/transaction.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { windowIdPattern, windowLimits } from '../../../model/content/monitors.js';
@@ -71,7 +70,6 @@ export class AlertWindows {
     requireWritable(channel.group);
     if (!channel.isResponder) throw new ChatError(monitorReasons.MAINTENANCE_DENIED);
     if (!windowIdPattern.test(id)) throw new ChatError(monitorReasons.MAINTENANCE_ID_INVALID);
-    await requireSchema(store, window.sinceSchema);
     const rows = await readRows(store, window.range(groupId));
     const existing = rows.find(({ parts }) => parts[1] === id);
     if (existing) return this.show(channel, id, existing.record);

@@ -6,7 +6,6 @@ import type { Time } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { unknownToken } from '../../../chat/store-access/import-state.js';
 import { readRow } from '../../../chat/store-access/read-rows.js';
-import { hasSchema } from '../../../chat/store-access/schema.js';
 import { transact } from '../../../chat/store-access/transaction.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { heartbeatLimits } from '../../../model/content/monitors.js';
@@ -15,7 +14,7 @@ import type { HeartbeatCall } from './heartbeat-rules.js';
 import { parseHeartbeatToken } from './heartbeat-token.js';
 import type { StoredMonitor } from './heartbeats.js';
 import { monitorReasons } from './reasons.js';
-import { detailsSchema, monitorTables, putMonitor } from './tables.js';
+import { monitorTables, putMonitor } from './tables.js';
 import type { HeartbeatRecord } from './tables.js';
 
 /** Of each monitor on each node. A job that flaps faster stays down, so it costs few writes and messages. */
@@ -51,10 +50,9 @@ export class HeartbeatCalls {
    * Resolves once the call is stored. `found`: as this request has read it. `refusedTime`: of a call that is stored late.
    * Throws HEARTBEAT_NOT_FOUND or BOT_TOO_FAST.
    */
-  async take(found: StoredMonitor, given: HeartbeatCall, refusedTime?: Time): Promise<void> {
+  async take(found: StoredMonitor, call: HeartbeatCall, refusedTime?: Time): Promise<void> {
     const { store, now } = this.context;
     const { id, secretHash } = found;
-    const call = await this.storable(given);
     const apply = (monitor: HeartbeatRecord): HeartbeatRecord | undefined =>
       refusedTime === undefined
         ? afterCall(monitor, now(), call)
@@ -79,14 +77,6 @@ export class HeartbeatCalls {
       });
       if (hasRecovered) this.recoveries.take(id);
     });
-  }
-
-  /** During an upgrade, a failure pages without its details, and a start is ignored. */
-  private async storable(call: HeartbeatCall): Promise<HeartbeatCall> {
-    const { kind } = call;
-    if (kind === 'alive' || kind === 'ignored' || (await hasSchema(this.context.store, detailsSchema)))
-      return call;
-    return { kind: kind === 'started' ? 'ignored' : kind };
   }
 }
 

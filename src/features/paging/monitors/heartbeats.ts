@@ -5,7 +5,6 @@ import { ChatError } from '../../../chat/errors/chat-error.js';
 import { authorize, requireWritable } from '../../../chat/membership/group-permissions.js';
 import { assertNotSilenced } from '../../../chat/people/restrictions.js';
 import { readRow, readRows } from '../../../chat/store-access/read-rows.js';
-import { requireSchema } from '../../../chat/store-access/schema.js';
 import { transact } from '../../../chat/store-access/transaction.js';
 import type { Transaction } from '../../../chat/store-access/transaction.js';
 import { heartbeatLimits, heartbeatNamePattern } from '../../../model/content/monitors.js';
@@ -38,7 +37,7 @@ import { isPassing } from '../alerts/is-passing.js';
 import { changeText } from './monitor-texts.js';
 import type { MonitorChange } from './monitor-texts.js';
 import { monitorReasons } from './reasons.js';
-import { detailsSchema, monitorTables, putMonitor } from './tables.js';
+import { monitorTables, putMonitor } from './tables.js';
 import type { HeartbeatRecord } from './tables.js';
 
 export type StoredMonitor = HeartbeatRecord & { readonly id: string };
@@ -86,7 +85,6 @@ export class Heartbeats {
       graceSeconds: request.graceSeconds || heartbeatLimits.defaultGraceSeconds,
     };
     checkSettings(settings);
-    await requireSchema(store, settings.cron === '' ? heartbeat.sinceSchema : detailsSchema);
     const botId = await this.parts.sender.provide(caller, groupId);
     const id = Buffer.from(random(16)).toString('base64url');
     const { token, secretHash } = newHeartbeatToken(id, random);
@@ -119,7 +117,6 @@ export class Heartbeats {
     const found = required(await this.find(request));
     const planned = afterEdit(found, request, context.now());
     checkSettings(planned);
-    if (planned.cron !== '') await requireSchema(context.store, detailsSchema);
     const [wasPaused, isPaused] = [found.state === 'paused', planned.state === 'paused'];
     if (planned.name !== found.name) await this.othersOf(id, planned);
     const what = summaryOf(planned);

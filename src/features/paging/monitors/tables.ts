@@ -7,9 +7,6 @@ import type { HeartbeatSettings } from '../../../model/content/monitors.js';
 
 const { text, number, oneOf } = kinds;
 
-/** The first schema with cron lines, starts of runs, exit codes and logs. */
-export const detailsSchema = 8;
-
 /** A monitor's latest outage, until its end has been posted. */
 export type Outage = {
   /** '': there is none. 'unsure': Holdfast was unavailable too, but has no excuses left. 'unfinished': a run didn't end. */
@@ -79,13 +76,11 @@ export const monitorTables = {
       ({ cron, startTime, exitCode, log, cause }) =>
         cron !== '' || startTime > 0 || exitCode > 0 || log !== '' || cause === 'unfinished' ? 2 : 1,
     ),
-    sinceSchema: 7,
   }),
   /** Written whenever a monitor gets a name, to guard the limits and keep names unique. */
   heartbeatHead: defineTable({
     key: keyIn.bots('hbh'),
     record: defineRecord<object>('head of heartbeat monitors', 1, {}),
-    sinceSchema: 7,
     backup: false,
   }),
 };

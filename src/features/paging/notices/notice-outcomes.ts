@@ -11,9 +11,9 @@ import type { NoticeOutcomeRecord, NoticeRecord } from './tables.js';
 /** Milliseconds for which one notification covers the further events of its subject. */
 export const mergePeriod = 300_000;
 /** Milliseconds that a notice may take to reach somebody. */
-export const sendTimeout = 60_000;
+const sendTimeout = 60_000;
 /** Milliseconds for which a notice that has reached nobody is reported. */
-export const reportPeriod = 86_400_000;
+const reportPeriod = 86_400_000;
 
 /** The number of messages that one outcome lists. */
 const maxSeqs = 100;

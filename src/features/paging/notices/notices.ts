@@ -6,18 +6,17 @@ import { callerProfile } from '../../../chat/people/account-lookup.js';
 import { Staff } from '../../../chat/service/staff.js';
 import { readSuspensions } from '../../../chat/service/suspension.js';
 import { readRow } from '../../../chat/store-access/read-rows.js';
-import { hasSchema } from '../../../chat/store-access/schema.js';
 import { transact } from '../../../chat/store-access/transaction.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { activePeople, membersNumbered } from '../../../chat/urgent/recipients.js';
 import type { Notice } from '../../../model/notice.js';
 import type { Outbox } from '../../messaging/notifications/outbox/outbox.js';
 import { NoticeJob, isUnsent } from './notice-job.js';
-import { NoticeOutcomes, mergePeriod, reportPeriod, sendTimeout } from './notice-outcomes.js';
+import { NoticeOutcomes } from './notice-outcomes.js';
 import type { UnreachedKinds } from './notice-outcomes.js';
 import { NoticeRows, isShown, isUrgentKind, subjectOf, withEvent } from './notice-rows.js';
 import type { NoticeEvent, NoticeSubject } from './notice-rows.js';
-import { NoticeSender, notificationKindOf } from './notice-sender.js';
+import { NoticeSender } from './notice-sender.js';
 import type { NoticePager, NoticeSenderDependencies } from './notice-sender.js';
 import { NoticeViews } from './notice-views.js';
 import { noticeMethods, noticeTables } from './tables.js';
@@ -33,13 +32,9 @@ export class Notices {
   private readonly views: NoticeViews;
   private readonly sender: NoticeSender;
   private readonly outcomes: NoticeOutcomes;
-  private readonly outbox: Outbox;
-  /** Before schema 7: the kinds that have reached nobody yet, and from when that is reported, by the monotonic clock. */
-  private readonly unstored = new Map<string, number>();
 
   constructor(dependencies: NoticesDependencies) {
     const { context, isMyTurn, outbox } = dependencies;
-    this.outbox = outbox;
     this.context = context;
     this.rows = new NoticeRows(context);
     this.views = new NoticeViews(dependencies);
@@ -56,9 +51,7 @@ export class Notices {
 
   /** For the health conditions. */
   get unreached(): UnreachedKinds {
-    const now = this.context.elapsed();
-    const recent = [...this.unstored].filter(([, time]) => now >= time && now - time < reportPeriod);
-    return new Set([...this.job.unreached, ...recent.map(([kind]) => kind)]);
+    return this.job.unreached;
   }
 
   /**
@@ -67,8 +60,6 @@ export class Notices {
    */
   async tell(accountIds: readonly string[], event: NoticeEvent): Promise<boolean> {
     const { store, now } = this.context;
-    if (!(await hasSchema(store, noticeTables.notice.sinceSchema)))
-      return this.tellUnstored(accountIds, event);
     const subject = subjectOf(event);
     const people = await Promise.all(
       [...new Set(accountIds)].map(async (id) => {
@@ -152,29 +143,6 @@ export class Notices {
       if (isUrgentKind(kind) && !shownKinds.has(kind)) this.sender.pager?.cancel(accountId, kind);
     await afterCommit(async () => this.outcomes.reach(ended));
     return changed.length;
-  }
-
-  /** Older nodes must not meet the rows. So during an upgrade only this node knows of a notice, and no client lists it. */
-  private async tellUnstored(accountIds: readonly string[], event: NoticeEvent): Promise<boolean> {
-    const { now, elapsed } = this.context;
-    const { kind, isPersonal } = event;
-    const reachable = await Promise.all(accountIds.map(async (id) => this.sender.canNotify(id, kind)));
-    const canNotify = reachable.includes(true);
-    if (!isPersonal && !this.unreached.has(kind))
-      this.unstored.set(kind, elapsed() + (canNotify ? sendTimeout : 0));
-    const row = withEvent(undefined, event, now());
-    for (const accountId of accountIds.filter((_, i) => reachable[i]))
-      for (const method of noticeMethods)
-        void this.outbox.add({
-          kind: notificationKindOf(kind),
-          id: `notice ${method} ${accountId} ${subjectOf(event)} ${Math.floor(now() / mergePeriod)}`,
-          isUnstored: true,
-          send: async (dispatch) => {
-            await this.sender.send(dispatch, accountId, method, [row]);
-            if (dispatch.isReached) this.unstored.delete(kind);
-          },
-        });
-    return canNotify;
   }
 
   private async notSuspended(people: readonly { readonly accountId: string }[]): Promise<readonly string[]> {

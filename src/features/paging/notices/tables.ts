@@ -71,14 +71,12 @@ export const noticeTables = {
         startTime: { since: 2, before: 0 },
       },
     ),
-    sinceSchema: 7,
     export: false,
   }),
   /** Written whenever the list changes, for checks and for the event streams. */
   head: defineTable({
     key: keyIn.user('ntn'),
     record: defineRecord<object>('head of notices', 1, {}),
-    sinceSchema: 7,
     changeEvent: 'notices',
     export: false,
   }),
@@ -86,7 +84,6 @@ export const noticeTables = {
   pointer: defineTable({
     key: keyIn.service<[accountId: string, method: NoticeMethod]>('nt'),
     record: defineRecord<object>('pointer to notices', 1, {}),
-    sinceSchema: 7,
   }),
   outcome: defineTable({
     key: keyIn.service<[subject: string]>('nto'),
@@ -102,6 +99,5 @@ export const noticeTables = {
       },
       { conversationId: { since: 2, before: '' }, seqs: { since: 2, before: [] } },
     ),
-    sinceSchema: 7,
   }),
 };

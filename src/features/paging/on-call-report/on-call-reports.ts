@@ -15,7 +15,7 @@ import type { OnCallReport, ReportRequest, ReportRow, Split } from '../../../mod
 import { day } from '../../../platform/time/durations.js';
 import { WallClock } from '../../../platform/time/wall-clock.js';
 import { onCallReasons } from '../on-call/reasons.js';
-import { keepsHistory, lacksRoster, readWithPast } from '../on-call/schedule-history.js';
+import { lacksRoster, readWithPast } from '../on-call/schedule-history.js';
 import { requireSchedule } from '../on-call/schedule-settings.js';
 import { DutyTimes } from './duty-times.js';
 import type { CountedSchedule } from './duty-times.js';
@@ -45,16 +45,13 @@ export class OnCallReports {
 
     const counted: CountedSchedule[] = [];
     const incompleteSchedules: string[] = [];
-    const hasHistory = await keepsHistory(store);
     for (const schedule of schedules) {
       const coverage = await readWithPast(this.context, schedule);
       // A layer can start long before its schedule was created, which is when the schedule reserved its name.
       const createTime = (await readRow(store, tables.account.at(schedule.name)))?.record.createTime ?? 0;
       const since = Math.max(start, createTime);
       counted.push({ coverage, since });
-      // While an upgrade is held, an edit still replaces the past.
-      const mayBeEdited = !hasHistory && schedule.version > 1;
-      if (mayBeEdited || mayLackPast(coverage.rota, since, now) || lacksRoster(coverage, since))
+      if (mayLackPast(coverage.rota, since, now) || lacksRoster(coverage, since))
         incompleteSchedules.push(schedule.name);
       await yieldToEventLoop();
     }

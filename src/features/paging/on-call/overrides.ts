@@ -6,7 +6,6 @@ import { ChatError } from '../../../chat/errors/chat-error.js';
 import type { Rota } from '../../../chat/people/rota.js';
 import { foldUsername } from '../../../chat/people/username.js';
 import type { Actor } from '../../../chat/service/staff.js';
-import { firstSchemaWith, requireSchema } from '../../../chat/store-access/schema.js';
 import type { OverrideRecord } from '../../../chat/tables/schedule-tables.js';
 import { scheduleLimits } from '../../../model/content/on-call.js';
 import type { NewOverride, Override, ShiftPart } from '../../../model/content/on-call.js';
@@ -84,8 +83,6 @@ export class Overrides {
   ) {
     const { schedule, overrides } = before.rota;
     const { maxOverrides, maxPastEntries, historyDays } = scheduleLimits;
-    if (wanted.some(({ replaces }) => replaces !== undefined))
-      await requireSchema(this.context.store, firstSchemaWith.extendedSchedules);
     const records = wanted.map((one, i) => ({ ...one, number: schedule.lastOverride + i + 1 }));
     const open = [...overrides.filter(({ end }) => end > now), ...records];
     if (open.length > maxOverrides) throw new ChatError(onCallReasons.OVERRIDES_TOO_MANY);

@@ -2,7 +2,6 @@ import { isDeepStrictEqual } from 'node:util';
 import type { ChatContext } from '../../../chat/context/chat-context.js';
 import type { Time } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
-import { firstSchemaWith, requireSchema } from '../../../chat/store-access/schema.js';
 import { recordAt } from '../../../chat/tables/schedule-tables.js';
 import type { ScheduleRecord } from '../../../chat/tables/schedule-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
@@ -12,7 +11,7 @@ import { day } from '../../../platform/time/durations.js';
 import { limits } from '../../../storage/kv/limits.js';
 import { Coverage } from './coverage.js';
 import { onCallReasons } from './reasons.js';
-import { closePast, keepsHistory, readSeenRoster } from './schedule-history.js';
+import { closePast, readSeenRoster } from './schedule-history.js';
 import { toRecord } from './schedule-settings.js';
 
 export type Edit = {
@@ -37,7 +36,6 @@ export async function editOf(
   if (!(effectiveTime <= now + scheduleLimits.maxOverrideDays * day))
     throw new ChatError(onCallReasons.SCHEDULE_EFFECTIVE_TIME_INVALID);
   const isDated = effectiveTime > now;
-  if (isDated) await requireSchema(store, firstSchemaWith.extendedSchedules);
   const current = recordAt(before.schedule, now);
   const given = await toRecord(store, settings, current);
   const differs = !isDeepStrictEqual([given.timeZone, given.layers], [current.timeZone, current.layers]);
@@ -50,9 +48,7 @@ export async function editOf(
   if (tables.schedule.at(schedule.name).with(schedule).value.length > limits.valueBytes)
     throw new ChatError(onCallReasons.SCHEDULE_TOO_LARGE);
   const seen = await readSeenRoster(store, schedule.name);
-  const past = (await keepsHistory(store))
-    ? closePast(context, before, { now, seen, changesSettings: differs && !isDated })
-    : before.rota;
+  const past = closePast(context, before, { now, seen, changesSettings: differs && !isDated });
   return {
     after: await Coverage.of(store, past.with({ schedule })),
     effectiveTime,

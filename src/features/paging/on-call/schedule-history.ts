@@ -7,7 +7,6 @@ import { confirmedTime } from '../../../chat/context/confirmed-time.js';
 import type { Time } from '../../../chat/context/types.js';
 import type { Rota } from '../../../chat/people/rota.js';
 import { readRow } from '../../../chat/store-access/read-rows.js';
-import { hasSchema } from '../../../chat/store-access/schema.js';
 import type { Transaction } from '../../../chat/store-access/transaction.js';
 import { recordAt, teamOfEntry } from '../../../chat/tables/schedule-tables.js';
 import type { PastSettings, Roster, ScheduleRecord } from '../../../chat/tables/schedule-tables.js';
@@ -20,11 +19,6 @@ import { onCallTables } from './tables.js';
 
 /** A roster shares its row of 64 KiB with the layers. This many account ids take 28 KB. */
 const maxRosterIds = 1_200;
-
-/** False while an upgrade is held. */
-export async function keepsHistory(store: Store): Promise<boolean> {
-  return hasSchema(store, tables.pastSettings.sinceSchema);
-}
 
 function endOfHistory({ history }: Rota): Time {
   return history.at(-1)?.until ?? 0;

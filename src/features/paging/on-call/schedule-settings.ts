@@ -5,8 +5,7 @@ import { readAvailable } from '../../../chat/people/schedule-lookup.js';
 import { checkedTeamName, isTeamName } from '../../../chat/people/team-lookup.js';
 import { foldUsername, validateUsername } from '../../../chat/people/username.js';
 import { read, readRow } from '../../../chat/store-access/read-rows.js';
-import { firstSchemaWith, requireSchema } from '../../../chat/store-access/schema.js';
-import { isExtendedSchedule, teamOfEntry } from '../../../chat/tables/schedule-tables.js';
+import { teamOfEntry } from '../../../chat/tables/schedule-tables.js';
 import type { ScheduleRecord, StoredLayer } from '../../../chat/tables/schedule-tables.js';
 import type { RowOf } from '../../../chat/tables/table.js';
 import { tables } from '../../../chat/tables/tables.js';
@@ -83,7 +82,6 @@ export async function toRecord(
     version: (before?.version ?? 0) + 1,
     lastOverride: before?.lastOverride ?? 0,
   };
-  if (isExtendedSchedule(record)) await requireSchema(store, firstSchemaWith.extendedSchedules);
   // Teams can grow past the limits, which must not block a change of the owners.
   if (!isDeepStrictEqual(record.layers, before?.layers) && isTooLarge(record.layers, teams))
     throw new ChatError(onCallReasons.SCHEDULE_TOO_LARGE);

@@ -11,7 +11,6 @@ import { Staff } from '../../../chat/service/staff.js';
 import type { Actor } from '../../../chat/service/staff.js';
 import { requireWhole } from '../../../chat/store-access/import-state.js';
 import { read, readRows } from '../../../chat/store-access/read-rows.js';
-import { requireSchema } from '../../../chat/store-access/schema.js';
 import { deleteRows, transact } from '../../../chat/store-access/transaction.js';
 import { recordAt } from '../../../chat/tables/schedule-tables.js';
 import type { StoredLayer } from '../../../chat/tables/schedule-tables.js';
@@ -26,7 +25,7 @@ import { onCallReasons } from './reasons.js';
 import { writeRota } from './schedule-changes.js';
 import type { ScheduleChanges } from './schedule-changes.js';
 import { editOf } from './schedule-edit.js';
-import { closePast, keepsHistory, putSeenRoster, readSeenRoster, rosterOf } from './schedule-history.js';
+import { closePast, putSeenRoster, readSeenRoster, rosterOf } from './schedule-history.js';
 import { accountIdOf, isAdmin } from './schedule-rights.js';
 import { toRecord } from './schedule-settings.js';
 import type { ScheduleViews } from './schedule-views.js';
@@ -50,14 +49,12 @@ export class ScheduleStore {
     if (ownerIds.length > scheduleLimits.maxOwners)
       throw new ChatError(onCallReasons.SCHEDULE_OWNERS_TOO_MANY);
     const { name } = given;
-    await requireSchema(store, tables.schedule.sinceSchema);
     await requireWhole(store);
     const after = await Coverage.of(store, new Rota({ ...given, ownerIds }, []));
     const by = await changes.describe(actor);
     await this.claim(actor, name);
     const id = await reserveTeamName(context, name, { renews: true });
     const notice = changes.noticeOf(actor, undefined, after);
-    const seesRoster = await keepsHistory(store);
     await service.change({
       reads: [
         tables.team.at(name),
@@ -73,7 +70,7 @@ export class ScheduleStore {
         if (!holder || order || creator?.record.accountId !== accountIdOf(actor))
           throw new ChatError('CONTENDED');
         writeRota(tx, name, undefined, after.rota);
-        if (seesRoster) putSeenRoster(tx, after);
+        putSeenRoster(tx, after);
         putNotice(tx, notice);
         tx.log(actor, { action: 'schedule.create', ...by, subject: name, after: summaryOf(after, tx.now) });
       },
@@ -104,7 +101,7 @@ export class ScheduleStore {
       return {
         after,
         periods: periodsFrom(changeTimes),
-        seesRoster: await keepsHistory(context.store),
+        seesRoster: true,
         note: { action: 'schedule.edit', before: summaryOf(before, now), after: summaryOf(after, now) },
       } as const;
     });
@@ -122,7 +119,6 @@ export class ScheduleStore {
   async recordRoster(name: string): Promise<void> {
     const { context } = this.parts;
     const { store } = context;
-    if (!(await keepsHistory(store))) return;
     await transact(store, async (tx) => {
       const [row, seenRow] = await tx.read([tables.schedule.at(name), onCallTables.seenRoster.at(name)]);
       if (!row) return;
@@ -142,13 +138,11 @@ export class ScheduleStore {
     const { store } = context;
     const vacate = (layers: readonly StoredLayer[]): readonly StoredLayer[] =>
       layers.map(([entries, ...rest]) => [entries.map((id) => (id === accountId ? '' : id)), ...rest]);
-    const keepsPast = await keepsHistory(store);
     for (const { name } of await readAllSchedules(store)) {
       await transact(store, async (tx) => {
         const row = await tx.readRow(tables.schedule.at(name));
         const now = context.now();
-        const since = keepsPast ? now : 0;
-        const [rota] = await readRotas(store, row ? [row.record] : [], since);
+        const [rota] = await readRotas(store, row ? [row.record] : [], now);
         if (!rota) return;
         const { layers, ownerIds, planned, ...rest } = recordAt(rota.schedule, now);
         const hasTurns = layers.some(([entries]) => entries.includes(accountId));
@@ -157,9 +151,7 @@ export class ScheduleStore {
           return;
         const before = await Coverage.read(store, rota.schedule);
         const seen = await readSeenRoster(store, name);
-        const past = keepsPast
-          ? closePast(context, before, { now, seen, changesSettings: hasTurns })
-          : before.rota;
+        const past = closePast(context, before, { now, seen, changesSettings: hasTurns });
         const after = past.with({
           schedule: {
             ...rest,
@@ -169,11 +161,11 @@ export class ScheduleStore {
             planned: planned && [planned[0], planned[1], vacate(planned[2])],
           },
           overrides: past.overrides.flatMap((one) =>
-            one.accountId === accountId ? partBefore(one, since) : one,
+            one.accountId === accountId ? partBefore(one, now) : one,
           ),
         });
         writeRota(tx, name, before.rota, after);
-        if (keepsPast) putSeenRoster(tx, await Coverage.of(store, after));
+        putSeenRoster(tx, await Coverage.of(store, after));
         tx.useReserve();
       });
     }

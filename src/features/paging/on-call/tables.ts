@@ -18,14 +18,12 @@ export const onCallTables = {
   head: defineTable({
     key: keyIn.service('ocn'),
     record: defineRecord<object>('head of schedules', 1, {}),
-    sinceSchema: 7,
     changeEvent: { list: 'schedules', everybody: true, concerns: ({ guest }) => !guest },
   }),
   /** A notice that must be withdrawn later. `eventId` is empty until the person has it. */
   openNotice: defineTable({
     key: keyIn.service<[name: string, kind: NoticeKind, accountId: string, personId: string]>('ocw'),
     record: defineRecord<{ readonly eventId: string }>('notice about a schedule', 1, { eventId: text }),
-    sinceSchema: 7,
   }),
   /** Committed with a change of shifts, and deleted once its people have their notices. */
   untoldChange: defineTable({
@@ -34,7 +32,6 @@ export const onCallTables = {
       accountIds: listOf(text),
       startTimes: listOf(number),
     }),
-    sinceSchema: 7,
   }),
   /** The roster that was last seen, which the history gets when an account or a team changes. Null if it didn't fit. */
   seenRoster: defineTable({
@@ -42,12 +39,10 @@ export const onCallTables = {
     record: defineRecord<{ readonly roster: Roster | null }>('roster of a schedule', 1, {
       roster: maybe(isRoster),
     }),
-    sinceSchema: 8,
   }),
   shiftReminder: defineTable({
     key: keyIn.user('ocr'),
     record: defineRecord<{ readonly leadMinutes: number }>('shift reminder', 1, { leadMinutes: number }),
-    sinceSchema: 7,
     accountExport: {
       position: 230,
       lines: ({ record }) => [{ type: 'shift_reminder', lead_minutes: record.leadMinutes }],
@@ -60,7 +55,6 @@ export const onCallTables = {
       hash: text,
       createTime: number,
     }),
-    sinceSchema: 7,
     export: false,
     accountExport: {
       position: 231,

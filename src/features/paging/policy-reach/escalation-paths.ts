@@ -8,7 +8,6 @@ import { resolvePolicy } from '../../../chat/membership/read-policy.js';
 import { requireMember } from '../../../chat/people/restrictions.js';
 import { readAllSchedules, readRotas } from '../../../chat/people/schedule-lookup.js';
 import { read, readRows } from '../../../chat/store-access/read-rows.js';
-import { requireSchema } from '../../../chat/store-access/schema.js';
 import type { GroupRecord } from '../../../chat/tables/group-tables.js';
 import type { PolicyRecord } from '../../../chat/tables/policy-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
@@ -47,10 +46,8 @@ export class EscalationPaths {
 
   /** `origins`: where phones call back. Throws MEMBERS_ONLY or UPGRADE_UNFINISHED. */
   async list(caller: Caller, origins: readonly string[]): Promise<PagingOverview> {
-    const { context, mailer, providerHealth } = this.dependencies;
+    const { mailer, providerHealth } = this.dependencies;
     requireMember(caller);
-    // Earlier schemas don't skip a step that reaches nobody.
-    await requireSchema(context.store, tables.timelineEntry.sinceSchema);
     const [channels, providers] = await Promise.all([this.channelsOf(caller), providerHealth.states()]);
     const people = new PathPeople(this.dependencies, providers);
     const paths: EscalationPath[] = [];

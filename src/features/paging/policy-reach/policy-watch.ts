@@ -4,7 +4,6 @@ import { resolvePolicy } from '../../../chat/membership/read-policy.js';
 import { conversationIds, groupRange } from '../../../chat/store-access/conversation-ids.js';
 import { importUnfinished } from '../../../chat/store-access/import-state.js';
 import { read, readRows } from '../../../chat/store-access/read-rows.js';
-import { hasSchema } from '../../../chat/store-access/schema.js';
 import { deleteRows, transact } from '../../../chat/store-access/transaction.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { SingletonJob } from '../../../chat/tasks/singleton-job.js';
@@ -103,10 +102,7 @@ export class PolicyWatch {
     const isSweepDue = !this.watched || elapsed() - this.lastSweep >= sweepInterval;
     this.findConcerned();
     if (!isSweepDue && this.toCheck.size === 0) return undefined;
-    if (
-      !(await hasSchema(store, policyReachTables.emptyStep.sinceSchema)) ||
-      (await importUnfinished(store))
-    ) {
+    if (await importUnfinished(store)) {
       this.watched = undefined;
       return 'skipped';
     }

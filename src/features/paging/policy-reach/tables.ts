@@ -16,11 +16,9 @@ export const policyReachTables = {
   emptyStep: defineTable({
     key: keyIn.service<[groupId: string, step: number]>('nts'),
     record: warning,
-    sinceSchema: 7,
   }),
   incompleteStep: defineTable({
     key: keyIn.service<[groupId: string, step: number]>('nti'),
     record: warning,
-    sinceSchema: 7,
   }),
 };

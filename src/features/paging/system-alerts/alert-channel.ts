@@ -10,7 +10,6 @@ import { readStaff } from '../../../chat/service/staff.js';
 import { clearRange } from '../../../chat/store-access/clear-range.js';
 import { requireWhole } from '../../../chat/store-access/import-state.js';
 import { readRow } from '../../../chat/store-access/read-rows.js';
-import { requireSchema } from '../../../chat/store-access/schema.js';
 import { transact } from '../../../chat/store-access/transaction.js';
 import type { GroupRecord, MemberRecord } from '../../../chat/tables/group-tables.js';
 import { everything } from '../../../chat/tables/readable-ranges.js';
@@ -63,7 +62,6 @@ export class AlertChannel {
     const [staff, { id, exists }] = await Promise.all([this.staff(), this.locate()]);
     // A store without accounts must stay empty, so that a backup can be restored into it.
     if (staff.length === 0) throw new ChatError(systemAlertReasons.SYSTEM_CHANNEL_NO_OWNER);
-    await requireSchema(store, tables.bot.sinceSchema);
     const sender = { accountId: systemAccountId, username: await provideSender(context) };
     // These rows refer to messages in the deleted channel.
     if (!exists && id !== systemGroupId(1)) await clearRange(store, alertTables.post.range(systemAccountId));

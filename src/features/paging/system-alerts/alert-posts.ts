@@ -1,9 +1,7 @@
 import { systemAccountId } from '../../../chat/context/system-ids.js';
 import { unlessUnreadable } from '../../../chat/errors/unreadable-pack.js';
 import { readRows } from '../../../chat/store-access/read-rows.js';
-import { hasSchema, requireSchema } from '../../../chat/store-access/schema.js';
 import { deleteIfUnchanged } from '../../../chat/store-access/transaction.js';
-import { tables } from '../../../chat/tables/tables.js';
 import { hour } from '../../../platform/time/durations.js';
 import { hashOf, isUnfinished } from '../alerts/alert-record.js';
 import { alertTables } from '../alerts/tables.js';
@@ -57,7 +55,7 @@ export class AlertPosts {
     const quiet = condition.severity === 'warning';
     const hasPaged = (open?.urgentCount ?? 0) > 0;
     if (open && !this.isDue(open, text, quiet === hasPaged)) return;
-    const page = quiet ? 'quiet' : !hasPaged && (await this.hasRoomForPage(groupId)) ? 0 : 'unchanged';
+    const page = quiet ? 'quiet' : hasPaged ? 'unchanged' : 0;
     const sharedLabels = labelsOf(condition);
     const event = { action: 'trigger', key: sharedLabels.join(), sharedLabels } as const;
     await this.parts.alerts.report(senderIn(groupId), { event, text, plan: { page } });
@@ -85,7 +83,6 @@ export class AlertPosts {
 
   /** Pages once for each ID. Returns the number of the message. */
   async test(groupId: string, id: string, requester: string): Promise<number> {
-    await requireSchema(this.parts.context.store, tables.escalation.sinceSchema);
     const report = {
       text: testText(requester),
       messageKey: { key: `test ${id}`, once: hour },
@@ -106,14 +103,6 @@ export class AlertPosts {
     const wait = Math.max(editInterval, Math.abs(now - wakeTime) / 8);
     if (hashOf(text) === hash) return Math.abs(now - time) >= refreshInterval;
     return isOtherSeverity || Math.abs(now - time) >= Math.min(wait, refreshInterval);
-  }
-
-  /** Schema 6 can't merge pages, and older schemas have none. If there is no room, a critical condition is only posted. */
-  private async hasRoomForPage(groupId: string): Promise<boolean> {
-    const { store } = this.parts.context;
-    if (await hasSchema(store, alertTables.storm.sinceSchema)) return true;
-    if (!(await hasSchema(store, tables.escalation.sinceSchema))) return false;
-    return (await store.count(tables.escalation.range(groupId))) < ownPages.most;
   }
 }
 

@@ -8,7 +8,6 @@ import { findProfile } from '../../../chat/people/account-lookup.js';
 import { cleanDisplayName } from '../../../chat/people/profile-text.js';
 import { foldUsername, validateAnyName, validateUsername } from '../../../chat/people/username.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { firstSchemaWith, hasSchema } from '../../../chat/store-access/schema.js';
 import { LegalHoldList } from '../../../chat/service/legal-hold-list.js';
 import { isStaff, readStaff } from '../../../chat/service/staff.js';
 import type { Actor } from '../../../chat/service/staff.js';
@@ -104,11 +103,9 @@ export class Administration {
     // Check before the expensive hash.
     await this.checkNew(actor, request);
     const passwordHash = password === '' ? '' : await hasher.hash(password);
-    const isNameInOrder =
-      displayName !== '' && (await hasSchema(this.parts.context.store, firstSchemaWith.namesInOrders));
     const order: OrderRecord = {
       ...noOrder,
-      ...(isNameInOrder && { displayName: cleanDisplayName(displayName), groups: [] }),
+      ...(displayName !== '' && { displayName: cleanDisplayName(displayName), groups: [] }),
       ...{ kind: 'create', accountId: newAccountId(random), username, createTime: now(), passwordHash },
       role: role === 'guest' ? 'guest' : 'member',
     };
@@ -131,11 +128,7 @@ export class Administration {
       }
       return order;
     });
-    return afterCommit(async () => {
-      if (displayName !== '' && !isNameInOrder)
-        await this.parts.profiles.set({ accountId: order.accountId }, { displayName });
-      return this.show(username);
-    });
+    return afterCommit(async () => this.show(username));
   }
 
   /** Prevents logging in to the account and hides it from others. All its data stays. */

@@ -13,7 +13,6 @@ import { requireAdministrator } from '../../../chat/service/staff-reader.js';
 import type { AuditAction } from '../../../chat/service/audit-actions.js';
 import type { Actor } from '../../../chat/service/staff.js';
 import { readRow } from '../../../chat/store-access/read-rows.js';
-import { firstSchemaWith, requireSchema } from '../../../chat/store-access/schema.js';
 import { changeGroup } from '../../../chat/writer/change-group.js';
 import { shownName } from './group-name.js';
 import type { GroupSubject } from './group-subject.js';
@@ -37,11 +36,10 @@ export class GroupAdministration {
 
   /** Archives a group, or reopens it. */
   async setReadOnly(actor: Actor, wanted: GroupSubject, readOnly: boolean): Promise<void> {
-    const { context, writers } = this.parts;
+    const { writers } = this.parts;
     const found = await this.find(actor, wanted);
     if (found.group.readOnly === readOnly) return;
     if (readOnly) requireOrdinaryGroup(found.id);
-    await requireSchema(context.store, firstSchemaWith.archivedGroups);
     await this.log(actor, readOnly ? 'group.archive' : 'group.reopen', found);
     await changeGroup(writers.group(found.id), {
       names: [],
@@ -56,7 +54,7 @@ export class GroupAdministration {
 
   /** Decides whether an open group can be read before joining. Throws GROUP_NOT_OPEN or GROUP_ARCHIVED. */
   async setPreview(actor: Actor, wanted: GroupSubject, preview: boolean): Promise<void> {
-    const { context, writers } = this.parts;
+    const { writers } = this.parts;
     const isChange = (group: GroupRecord): boolean => {
       if (group.preview === preview) return false;
       if (group.join !== 'open') throw new ChatError('GROUP_NOT_OPEN');
@@ -66,7 +64,6 @@ export class GroupAdministration {
     const found = await this.find(actor, wanted);
     if (preview) requireUnencrypted(found.id);
     if (!isChange(found.group)) return;
-    await requireSchema(context.store, firstSchemaWith.groupPreviews);
     await this.log(actor, preview ? 'group.preview-on' : 'group.preview-off', found);
     await changeGroup(writers.group(found.id), {
       names: [],

@@ -8,7 +8,6 @@ import { staffReader } from '../../../chat/service/staff-reader.js';
 import type { Actor } from '../../../chat/service/staff.js';
 import { optimistically } from '../../../chat/store-access/optimistic.js';
 import { read, readRow } from '../../../chat/store-access/read-rows.js';
-import { firstSchemaWith, hasSchema, requireSchema } from '../../../chat/store-access/schema.js';
 import { deleteIfUnchanged, tryTransact } from '../../../chat/store-access/transaction.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { shownName } from './group-name.js';
@@ -33,7 +32,6 @@ export class SetupStore {
       tables.account.range().first(1),
     ]);
     if (setup || marker || accounts.length > 0) return;
-    if (!(await hasSchema(store, firstSchemaWith.standardLayout))) return;
     const result = await tryTransact(store, (tx) => {
       tx.check(place, undefined);
       tx.put(place, initialSetup);
@@ -68,8 +66,6 @@ export class SetupStore {
     const name = change.name === undefined ? undefined : cleanName(change.name);
     return optimistically(async () => {
       const { record: old, revision } = await readSetup(staffReader(store, actor));
-      await requireSchema(store, adminTables.setup.sinceSchema);
-      if (change.defaultLayout === 'standard') await requireSchema(store, firstSchemaWith.standardLayout);
       const kept = old.defaultGroups;
       const record: SetupRecord = {
         name: name ?? old.name,
@@ -107,7 +103,6 @@ export class SetupStore {
 
   /** Throws ADMINISTRATORS_ONLY. */
   async allowEncryption(actor: Actor, isAllowed: boolean): Promise<void> {
-    await requireSchema(this.parts.context.store, firstSchemaWith.encryption);
     await this.parts.service.change({
       reads: [adminTables.setup.at()],
       apply: (tx, [stored]) => {

@@ -97,12 +97,10 @@ export const adminTables = {
         displayName: { since: 4, before: undefined },
       },
     ),
-    sinceSchema: 3,
   }),
   lastBackup: defineTable({
     key: keyIn.service('b'),
     record: defineRecord<BackupRecord>('last backup', 1, { time: number }),
-    sinceSchema: 3,
   }),
   setup: defineTable({
     key: keyIn.service('ps'),
@@ -119,6 +117,5 @@ export const adminTables = {
       },
       { completedSteps: { since: 2, before: undefined }, allowsEncryption: { since: 3, before: undefined } },
     ),
-    sinceSchema: 6,
   }),
 };

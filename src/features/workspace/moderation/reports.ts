@@ -18,7 +18,6 @@ import type { ReportRecord } from '../../../chat/tables/block-tables.js';
 import { isReadable } from '../../../chat/tables/readable-ranges.js';
 import type { Readable } from '../../../chat/tables/readable-ranges.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { requireSchema } from '../../../chat/store-access/schema.js';
 import { changeGroup } from '../../../chat/writer/change-group.js';
 import { moderationReasons } from './reasons.js';
 import type { Reported } from './reported-messages.js';
@@ -39,7 +38,6 @@ export class Reports {
    * moderators too. A second report by the same person changes nothing.
    */
   async report(caller: Caller, { conversationId: id, seq, reason }: ReportRequest): Promise<void> {
-    await requireSchema(this.parts.context.store, 3);
     checkConversationId(id);
     validateReason(reason);
     // A reason often quotes the message.
@@ -173,7 +171,6 @@ export class Reports {
   }
 
   private async requireGroup(id: string): Promise<void> {
-    await requireSchema(this.parts.context.store, 3);
     checkConversationId(id);
     if (!isGroupId(id)) throw new ChatError(moderationReasons.REPORTS_IN_GROUPS_ONLY);
   }

@@ -32,7 +32,6 @@ export const moderationTables = {
       reasons: listOf(text),
       times: listOf(number),
     }),
-    sinceSchema: 3,
   }),
   list: defineTable({
     key: keyIn.service('qn'),
@@ -42,6 +41,5 @@ export const moderationTables = {
       seqs: listOf(number),
       firstIds: listOf(text),
     }),
-    sinceSchema: 3,
   }),
 };

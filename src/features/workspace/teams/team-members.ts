@@ -6,7 +6,6 @@ import { foldUsername } from '../../../chat/people/username.js';
 import type { ServiceTransaction } from '../../../chat/service/service-transaction.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { StoredTeamMember, TeamRecord } from '../../../chat/tables/team-tables.js';
-import { hasSchema } from '../../../chat/store-access/schema.js';
 import { transact } from '../../../chat/store-access/transaction.js';
 import { teamReasons } from './reasons.js';
 
@@ -35,7 +34,6 @@ export async function leaveTeams(
   { context: { store }, service }: Pick<Core, 'context' | 'service'>,
   accountId: string,
 ): Promise<void> {
-  if (!(await hasSchema(store, tables.team.sinceSchema))) return;
   // A team change in progress may still treat the account as active.
   await service.restartChanges();
   for (const name of await teamsOf(store, accountId)) {

@@ -27,7 +27,6 @@ import { staffReader } from '../../../chat/service/staff-reader.js';
 import type { Actor } from '../../../chat/service/staff.js';
 import { requireWhole } from '../../../chat/store-access/import-state.js';
 import { readSnapshot } from '../../../chat/store-access/read-rows.js';
-import { requireSchema } from '../../../chat/store-access/schema.js';
 import { adminTables } from '../admin/tables.js';
 import { teamReasons } from './reasons.js';
 import { putTeam, withoutMembers } from './team-members.js';
@@ -75,7 +74,6 @@ export class TeamStore {
     const { store } = this.parts.context;
     const members = await this.findPeople(actor, request.usernames);
     const name = checkedTeamName(request.name);
-    await requireSchema(store, tables.team.sinceSchema);
     await requireWhole(store);
     if ((await store.count(tables.team.range())) >= maxTeams) throw new ChatError(teamReasons.TEAMS_TOO_MANY);
     const id = await reserveTeamName(this.parts.context, name);

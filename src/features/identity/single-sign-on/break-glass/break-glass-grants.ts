@@ -1,7 +1,6 @@
 import type { Store } from '../../../../storage/kv/store.js';
 import type { BreakGlassGrant } from './break-glass-tables.js';
 import { read, readRow, readRowPages } from '../../../../chat/store-access/read-rows.js';
-import { hasSchema } from '../../../../chat/store-access/schema.js';
 import { deleteRows, tryTransact } from '../../../../chat/store-access/transaction.js';
 import type { RefOf } from '../../../../chat/tables/table.js';
 import { breakGlassTables } from './break-glass-tables.js';
@@ -32,7 +31,6 @@ export async function noteVerdict(
   source: string,
   verdict: 'accepted' | 'refused',
 ): Promise<void> {
-  if (!(await hasSchema(store, breakGlassTables.refusal.sinceSchema))) return;
   const place = breakGlassTables.refusal.at(accountId, source);
   const wasRefused = (await readRow(store, place)) !== undefined;
   if (wasRefused !== (verdict === 'refused')) await toggleRefusals(store, source, [{ place, wasRefused }]);
@@ -44,7 +42,6 @@ export async function replaceRefusals(
   source: string,
   accountIds: readonly string[],
 ): Promise<void> {
-  if (!(await hasSchema(store, breakGlassTables.refusal.sinceSchema))) return;
   const missing = new Set(accountIds);
   const changes: RefusalChange[] = [];
   for await (const page of readRowPages(store, breakGlassTables.refusal.range(), batchSize)) {

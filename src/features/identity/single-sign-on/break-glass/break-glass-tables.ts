@@ -26,7 +26,6 @@ export const breakGlassTables = {
       testedPasskey: text,
       sessionIds: listOf(text),
     }),
-    sinceSchema: 6,
     accountExport: {
       position: 60,
       lines: ({ record }) => (record.withdrawn ? [] : [{ type: 'break_glass' }]),
@@ -35,12 +34,10 @@ export const breakGlassTables = {
   refusal: defineTable({
     key: keyIn.service<[accountId: string, source: string]>('bgr'),
     record: defineRecord<{ readonly source: string }>('refusal by a provider', 1, { source: text }),
-    sinceSchema: 6,
   }),
   vote: defineTable({
     key: keyIn.service<[nodeId: string]>('bgv'),
     record: defineRecord<OutageVote>('outage vote', 1, { sources: listOf(text), time: number }),
     backup: false,
-    sinceSchema: 6,
   }),
 };

@@ -19,7 +19,6 @@ import { findGrant, forgetBreakGlass, readGrants } from './break-glass-grants.js
 import type { Actor } from '../../../../chat/service/staff.js';
 import { isSuspended } from '../../../../chat/service/suspension.js';
 import { read, readRow } from '../../../../chat/store-access/read-rows.js';
-import { requireSchema } from '../../../../chat/store-access/schema.js';
 import { readAccount } from '../../../workspace/admin/managed-accounts.js';
 import type { IdentityLinks } from '../identities/identity-links.js';
 import type { PasswordRule } from '../identities/password-rule.js';
@@ -58,7 +57,6 @@ export class BreakGlass {
     const { store } = context;
     const grants = await readGrants(staffReader(store, actor));
     validateUsername(username);
-    await requireSchema(store, breakGlassTables.grant.sinceSchema);
     const account = await readAccount(store, username);
     if (account?.state !== 'active' && account?.state !== 'disabled')
       throw new ChatError('ACCOUNT_NOT_FOUND');

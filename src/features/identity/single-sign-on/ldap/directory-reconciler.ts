@@ -6,7 +6,6 @@ import { tables } from '../../../../chat/tables/tables.js';
 import { replaceRefusals } from '../break-glass/break-glass-grants.js';
 import { importUnfinished } from '../../../../chat/store-access/import-state.js';
 import { read, readRowPages } from '../../../../chat/store-access/read-rows.js';
-import { hasSchema } from '../../../../chat/store-access/schema.js';
 import { SingletonJob } from '../../../../chat/tasks/singleton-job.js';
 import { directoryId } from '../identities/directory.js';
 import type { Directory } from '../identities/directory.js';
@@ -83,8 +82,7 @@ export class DirectoryReconciler {
 
   private async round(): Promise<JobResult> {
     const { store } = this.parts.context;
-    if ((await hasSchema(store, signInTables.link.sinceSchema)) && !(await importUnfinished(store)))
-      return this.look();
+    if (!(await importUnfinished(store))) return this.look();
     this.presence.clear();
     return 'skipped';
   }

@@ -10,7 +10,6 @@ import { lastOwnerCheck } from '../../../../chat/service/last-owner.js';
 import { readStaff } from '../../../../chat/service/staff.js';
 import { forgetSuspension, isSuspended, readSuspensions } from '../../../../chat/service/suspension.js';
 import { readRow, readRows } from '../../../../chat/store-access/read-rows.js';
-import { hasSchema } from '../../../../chat/store-access/schema.js';
 import { directoryId } from '../identities/directory.js';
 import type { IdentityLinks } from '../identities/identity-links.js';
 import type { PasswordRule } from '../identities/password-rule.js';
@@ -37,13 +36,6 @@ export class ProviderLeavers {
     if (!provider.suspends) return;
     const subject = (await findProfile(store, accountId))?.record.username;
     if (subject === undefined || (await this.isIndependent(accountId, subject, provider))) return;
-    if (!(await hasSchema(store, tables.suspension.sinceSchema))) {
-      logger.warn(
-        { accountId, provider: provider.id },
-        'an identity provider rejected someone, but accounts cannot be suspended until the data is upgraded. If this person has left, disable the account.',
-      );
-      return;
-    }
     const place = tables.suspension.at(accountId);
     const lastOf = await lastOwnerCheck(store);
     const isExempt = await service.change({

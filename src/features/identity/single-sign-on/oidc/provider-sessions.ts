@@ -14,7 +14,6 @@ import { sessionRows } from '../identities/identity-links.js';
 import type { ExternalId } from '../identities/identity-links.js';
 import type { LogoutNotice } from '../identities/sign-in-provider.js';
 import { signInTables } from '../tables.js';
-import { tokenVersion } from './token-version.js';
 
 export type ProviderSession = RowOf<typeof signInTables.session>;
 
@@ -28,9 +27,8 @@ export class ProviderSessions {
   async note(accountId: string, sessionId: string, record: ProviderSessionRecord): Promise<void> {
     const [place, sid] = sessionRows(accountId, sessionId, record);
     const { store, now } = this.context;
-    const version = await tokenVersion(store, record);
     await tryTransact(store, (tx) => {
-      tx.put(place, record, { version });
+      tx.put(place, record);
       if (sid) tx.put(sid, { createTime: now() });
       tx.useReserve();
     });
@@ -46,10 +44,9 @@ export class ProviderSessions {
     token: Pick<ProviderSessionRecord, 'refreshToken' | 'refreshExpireTime'>,
   ): Promise<void> {
     const { store } = this.context;
-    const version = await tokenVersion(store, token);
     await tryTransact(store, (tx) => {
       tx.check(session, session);
-      tx.put(session, { ...session.record, ...token }, { version });
+      tx.put(session, { ...session.record, ...token });
       tx.useReserve();
     });
   }

@@ -8,13 +8,11 @@ import { ChatError } from '../../../../chat/errors/chat-error.js';
 import type { RowRefs } from '../../../../chat/service/service-store.js';
 import type { FlowRecord } from '../tables.js';
 import { readRow, readRowPages, readRows } from '../../../../chat/store-access/read-rows.js';
-import { firstSchemaWith, hasSchema, requireSchema } from '../../../../chat/store-access/schema.js';
 import type { Transaction } from '../../../../chat/store-access/transaction.js';
 import { deleteRows, tryTransact } from '../../../../chat/store-access/transaction.js';
 import type { ProviderRequest } from '../identities/sign-in-provider.js';
 import { signOnReasons } from '../reasons.js';
 import { signInTables } from '../tables.js';
-import { tokenVersion } from './token-version.js';
 
 /** Milliseconds that people have to sign in at the provider. */
 const life = 10 * 60_000;
@@ -43,13 +41,11 @@ export class SignInFlows {
     typed: boolean,
   ): Promise<{ readonly ticket: string; readonly typed: string; readonly expireTime: number }> {
     const { store, now, random } = this.context;
-    await requireSchema(store, signInTables.flow.sinceSchema);
     const { code: ticket, id } = newSecretCode(random);
     const expireTime = now() + life;
     const word = typed ? newWord(random) : '';
-    const version = await tokenVersion(store, record);
     const result = await tryTransact(store, (tx) => {
-      tx.put(signInTables.flow.at(id), { ...record, typed: word, expireTime }, { version });
+      tx.put(signInTables.flow.at(id), { ...record, typed: word, expireTime });
       if (typed) {
         tx.check(signInTables.typedCode.at(word), undefined);
         tx.put(signInTables.typedCode.at(word), { flowId: id });
@@ -89,14 +85,7 @@ export class SignInFlows {
   /** Makes the next step. Throws SIGN_IN_ENDED if another one was made since. */
   async step(flow: Flow, change: Partial<FlowRecord>): Promise<Flow> {
     const record = { ...flow.record, ...change };
-    const { store } = this.context;
-    const hasAddress =
-      [record.verifiedAddress, record.objectId].some(Boolean) &&
-      (await hasSchema(store, firstSchemaWith.verifiedAddresses));
-    const version = hasAddress ? 3 : await tokenVersion(store, record);
-    const revision = await this.write(flow, (tx) =>
-      tx.put(signInTables.flow.at(flow.id), record, { version }),
-    );
+    const revision = await this.write(flow, (tx) => tx.put(signInTables.flow.at(flow.id), record));
     return { ...flow, record, revision };
   }
 

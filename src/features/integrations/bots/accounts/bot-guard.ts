@@ -7,7 +7,7 @@ import { botLimits, isBot } from '../../../../model/bots.js';
 import type { Bot, Hook } from '../../../../model/bots.js';
 import { botReasons } from '../reasons.js';
 import type { BotReads } from './bot-reads.js';
-import { groupBots, hasReadingToken } from './group-bots.js';
+import { groupBots } from './group-bots.js';
 
 /** Number of messages in a row that make a loop. */
 export const maxBotRun = 20;
@@ -79,8 +79,7 @@ export class BotGuard {
 
   private async isReading(bot: Bot, groupId: string): Promise<boolean> {
     if (bot.hooks.some(hearsBots)) return true;
-    const hasRead = await this.reads.hasRead(bot.accountId, groupId, pause);
-    return hasRead ?? bot.external ?? hasReadingToken(bot);
+    return this.reads.hasRead(bot.accountId, groupId, pause);
   }
 
   private async reportFlood(bot: Caller): Promise<void> {

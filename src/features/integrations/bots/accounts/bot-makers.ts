@@ -1,4 +1,3 @@
-import { hasSchema } from '../../../../chat/store-access/schema.js';
 import { transact } from '../../../../chat/store-access/transaction.js';
 import { tables } from '../../../../chat/tables/tables.js';
 import type { Store } from '../../../../storage/kv/store.js';
@@ -7,7 +6,6 @@ import type { BotMakerRecord } from '../tables.js';
 
 /** Call this before the creation, so that an interruption leaves nothing without its maker. */
 export async function noteMaker(store: Store, botId: string, made: BotMakerRecord): Promise<void> {
-  if (!(await hasSchema(store, botTables.maker.sinceSchema))) return;
   await transact(store, async (tx) => {
     const profile = await tx.readRow(tables.profile.at(botId));
     if (profile && profile.record.state !== 'deleting')

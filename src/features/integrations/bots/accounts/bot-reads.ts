@@ -5,7 +5,6 @@ import { onlyGroupOf } from '../../../../chat/context/reach.js';
 import type { Caller } from '../../../../chat/context/types.js';
 import { callerProfile } from '../../../../chat/people/account-lookup.js';
 import { read } from '../../../../chat/store-access/read-rows.js';
-import { hasSchema } from '../../../../chat/store-access/schema.js';
 import { tryTransact } from '../../../../chat/store-access/transaction.js';
 import { tables } from '../../../../chat/tables/tables.js';
 import { botTables } from '../tables.js';
@@ -31,7 +30,6 @@ export class BotReads {
     if (elapsed() - (this.noted.get(name) ?? -Infinity) < interval) return;
     this.noted.set(name, elapsed());
     try {
-      if (!(await hasSchema(store, botTables.lastRead.sinceSchema))) return;
       if (groupId !== allGroups) await this.core.accesses.require(bot, groupId);
       await tryTransact(store, async (tx) => {
         tx.check(tables.profile.at(bot.accountId), await callerProfile(store, bot.accountId));
@@ -59,10 +57,9 @@ export class BotReads {
     for (const { bot } of this.subscribers) void this.note(bot);
   }
 
-  /** Whether the bot may have read the group in the last `within` milliseconds. Undefined: older nodes don't record it. */
-  async hasRead(botId: string, groupId: string, within: number): Promise<boolean | undefined> {
+  /** Whether the bot may have read the group in the last `within` milliseconds. */
+  async hasRead(botId: string, groupId: string, within: number): Promise<boolean> {
     const { store, now } = this.core.context;
-    if (!(await hasSchema(store, botTables.lastRead.sinceSchema))) return undefined;
     const rows = await read(store, [
       botTables.lastRead.at(botId, groupId),
       botTables.lastRead.at(botId, allGroups),

@@ -3,7 +3,6 @@ import { requireDeviceName } from '../../../../chat/auth/sessions/sessions.js';
 import type { Caller } from '../../../../chat/context/types.js';
 import { ChatError } from '../../../../chat/errors/chat-error.js';
 import { requireMember } from '../../../../chat/people/restrictions.js';
-import { firstSchemaWith, requireSchema } from '../../../../chat/store-access/schema.js';
 import type { SessionRecord } from '../../../../chat/tables/session-tables.js';
 import type { RowOf } from '../../../../chat/tables/table.js';
 import { tables } from '../../../../chat/tables/tables.js';
@@ -13,9 +12,6 @@ import { botReasons } from '../reasons.js';
 
 /** The end of the year 9999, the last time that the API can carry. Tokens last until they are revoked. */
 export const never = 253_402_300_799_000;
-
-/** The first schema with tokens whose posts all page. */
-const urgentTokenSchema = 7;
 
 export type TokenRequest = {
   readonly scope: BotScope | undefined;
@@ -37,13 +33,10 @@ export async function checkedToken(
   if (scope === 'manage') requireMember(caller);
   requireDeviceName(label);
   const urgent = request.urgent === true && scope !== 'read';
-  if (urgent) await requireSchema(store, urgentTokenSchema);
   const urgentAlerts = urgent || (request.urgentAlerts === true && scope !== 'read');
-  if (urgentAlerts) await requireSchema(store, tables.escalation.sinceSchema);
   const reachesAll = request.reach === 'all' && scope !== 'post';
   if (reachesAll) {
     requireMember(caller);
-    await requireSchema(store, firstSchemaWith.sharedBots);
   }
   return {
     scope,

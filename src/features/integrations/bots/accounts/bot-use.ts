@@ -1,7 +1,6 @@
 import { lruCache } from '../../../../chat/concurrency/lru-cache.js';
 import type { ChatContext } from '../../../../chat/context/chat-context.js';
 import { findProfile } from '../../../../chat/people/account-lookup.js';
-import { hasSchema } from '../../../../chat/store-access/schema.js';
 import { tryTransact } from '../../../../chat/store-access/transaction.js';
 import { tables } from '../../../../chat/tables/tables.js';
 import { botTables } from '../tables.js';
@@ -26,7 +25,6 @@ export class BotUse {
 
   private async write(botId: string): Promise<void> {
     const { store, now } = this.context;
-    if (!(await hasSchema(store, botTables.lastUse.sinceSchema))) return;
     const profile = await findProfile(store, botId);
     if (!profile) return;
     await tryTransact(store, (tx) => {

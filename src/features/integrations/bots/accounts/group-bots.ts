@@ -76,6 +76,6 @@ function canRead({ tokens, hooks }: Pick<Bot, 'tokens' | 'hooks'>): boolean {
   );
 }
 
-export function hasReadingToken({ tokens }: Pick<Bot, 'tokens'>): boolean {
+function hasReadingToken({ tokens }: Pick<Bot, 'tokens'>): boolean {
   return tokens.some(({ scope, creatorGone }) => scope !== 'post' && !creatorGone);
 }

@@ -67,7 +67,6 @@ export const botEventTables = {
   queue: defineTable({
     key: keyIn.user<[sessionId: string]>('bq'),
     record: defineRecord<object>('event queue', 1, {}),
-    sinceSchema: 6,
     backup: false,
   }),
   event: defineTable({
@@ -79,7 +78,6 @@ export const botEventTables = {
       position: number,
       givenUp: flag,
     }),
-    sinceSchema: 6,
     backup: false,
   }),
   /** `since`: that of the conversation's cursor. */
@@ -88,7 +86,6 @@ export const botEventTables = {
       'bqk',
     ),
     record: defineRecord<BotEventRecord>('seen change', 1, eventFields),
-    sinceSchema: 6,
     backup: false,
   }),
   cursor: defineTable({
@@ -100,7 +97,6 @@ export const botEventTables = {
       startRevision: number,
       startTime: number,
     }),
-    sinceSchema: 6,
     backup: false,
   }),
 };

@@ -1,8 +1,6 @@
 import { SignedTokens } from '../../../../chat/auth/secrets/signed-tokens.js';
 import type { Core } from '../../../../chat/chat-host.js';
 import type { Caller } from '../../../../chat/context/types.js';
-import { requireSchema } from '../../../../chat/store-access/schema.js';
-import { botEventTables } from './bot-event-tables.js';
 import type { EventLoss } from './event-losses.js';
 import { EventQueue } from './event-queue.js';
 import type { QueueDependencies } from './event-queue.js';
@@ -30,8 +28,7 @@ export class BotEvents {
     { accountId, sessionId }: Caller,
     details: readonly string[],
   ): Promise<string> {
-    const { store, now } = this.parts.context;
-    await requireSchema(store, botEventTables.queue.sinceSchema);
+    const { now } = this.parts.context;
     return this.tokens.seal(purpose, [now() + ticketLifetimes[purpose], accountId, sessionId, ...details]);
   }
 

@@ -4,7 +4,6 @@ import { ChatError } from '../../../../chat/errors/chat-error.js';
 import { requireBotName } from '../../../../chat/message-log/buttons.js';
 import { assertNotSilenced } from '../../../../chat/people/restrictions.js';
 import { read } from '../../../../chat/store-access/read-rows.js';
-import { firstSchemaWith, hasSchema, requireSchema } from '../../../../chat/store-access/schema.js';
 import { tables } from '../../../../chat/tables/tables.js';
 import { isBot } from '../../../../model/bots.js';
 import { interactionLimits } from '../../../../model/content/interactions.js';
@@ -15,7 +14,6 @@ import { pressRows, rowId } from './expiring-rows.js';
 import type { ExpiringRows, InteractionTimers } from './expiring-rows.js';
 import { memberName, visibleRows } from './interaction-access.js';
 import type { InteractionDependencies } from './interaction-access.js';
-import { interactionTables } from './interaction-tables.js';
 import type { PressRecord } from './interaction-tables.js';
 import { withMessages } from './withdrawn-rows.js';
 
@@ -31,11 +29,6 @@ export class ButtonPresses {
     this.rows = pressRows(parts.context, timers);
   }
 
-  /** Whether a button can ask before it is pressed. */
-  async allowsQuestions(): Promise<boolean> {
-    return hasSchema(this.parts.context.store, firstSchemaWith.buttonConfirmations);
-  }
-
   async press(caller: Caller, request: PressRequest): Promise<void> {
     const { context, accesses, usernames } = this.parts;
     const { accountId } = caller;
@@ -45,7 +38,6 @@ export class ButtonPresses {
     requireUnencrypted(conversationId);
     if (isBot(await usernames.of(accountId))) throw new ChatError('BOT_SCOPE_DENIED');
     await accesses.requireWritable(caller, conversationId);
-    await requireSchema(context.store, interactionTables.press.sinceSchema);
     const id = rowId(request.clientPressId, [accountId, conversationId, seq, ephemeralId, row, buttonId]);
     const source = await this.sourceOf(caller, request);
     if (!source) throw new ChatError(botReasons.BUTTON_NOT_FOUND);

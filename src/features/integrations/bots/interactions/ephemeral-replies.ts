@@ -6,7 +6,6 @@ import { checkText } from '../../../../chat/message-log/message-text.js';
 import { callerProfile } from '../../../../chat/people/account-lookup.js';
 import { assertNotSilenced } from '../../../../chat/people/restrictions.js';
 import { readRows } from '../../../../chat/store-access/read-rows.js';
-import { requireSchema } from '../../../../chat/store-access/schema.js';
 import type { RowOf } from '../../../../chat/tables/table.js';
 import { isBot } from '../../../../model/bots.js';
 import { interactionLimits } from '../../../../model/content/interactions.js';
@@ -48,7 +47,6 @@ export class EphemeralReplies {
     const body = checkedBody(caller, post);
     const id = replyId(botId, post);
     await accesses.requireWritable(caller, conversationId);
-    await requireSchema(context.store, interactionTables.ephemeral.sinceSchema);
     const recipient = await memberName(this.parts, accountId, conversationId);
     if (recipient === undefined || isBot(recipient))
       throw new ChatError(botReasons.EPHEMERAL_RECIPIENT_INVALID);

@@ -40,7 +40,6 @@ export const interactionTables = {
       pressTime: number,
       expireTime: number,
     }),
-    sinceSchema: 6,
     backup: false,
     changeEvent: {
       list: 'presses',
@@ -61,27 +60,23 @@ export const interactionTables = {
       createTime: number,
       expireTime: number,
     }),
-    sinceSchema: 6,
     backup: false,
   }),
   /** Keeps a retry from bringing back a confirmed press or a dismissed reply. */
   tombstone: defineTable({
     key: keyIn.user<[id: string]>('it'),
     record: defineRecord<Expiring>('tombstone of an interaction', 1, { expireTime: number }),
-    sinceSchema: 6,
     backup: false,
   }),
   pressHead: defineTable({
     key: keyIn.user('ipn'),
     record: interactionHead,
-    sinceSchema: 6,
     backup: false,
     changeEvent: { list: 'presses', concerns: (caller) => onlyGroupOf(caller) === undefined },
   }),
   replyHead: defineTable({
     key: keyIn.user('ien'),
     record: interactionHead,
-    sinceSchema: 6,
     backup: false,
     changeEvent: 'ephemeral',
   }),
@@ -89,7 +84,6 @@ export const interactionTables = {
   timer: defineTable({
     key: keyIn.service<[time: number, accountId: string]>('ix'),
     record: defineRecord<object>('timer of interactions', 1, {}),
-    sinceSchema: 6,
     backup: false,
   }),
   commands: defineTable({
@@ -98,7 +92,6 @@ export const interactionTables = {
       commands: listOf(isCommand),
       sharedCommands: listOf(isCommand),
     }),
-    sinceSchema: 6,
     export: 'custom',
   }),
 };

@@ -5,7 +5,6 @@ import { isShortLine, requireBotName } from '../../../../chat/message-log/button
 import { findProfile, transactAs } from '../../../../chat/people/account-lookup.js';
 import { assertNotSilenced } from '../../../../chat/people/restrictions.js';
 import { read } from '../../../../chat/store-access/read-rows.js';
-import { requireSchema } from '../../../../chat/store-access/schema.js';
 import { commandPattern, isBot } from '../../../../model/bots.js';
 import type { Bot } from '../../../../model/bots.js';
 import { interactionLimits } from '../../../../model/content/interactions.js';
@@ -29,7 +28,6 @@ export class SlashCommands {
     if (!commands.every(({ name }) => commandPattern.test(name)))
       throw new ChatError(botReasons.HOOK_COMMAND_INVALID);
     if (!areValidCommands(commands)) throw new ChatError(botReasons.COMMANDS_INVALID);
-    await requireSchema(store, interactionTables.commands.sinceSchema);
     const place = interactionTables.commands.at(accountId);
     await transactAs(store, accountId, async (tx) => {
       const before = await tx.readRow(place);

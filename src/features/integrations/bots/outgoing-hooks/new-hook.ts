@@ -1,10 +1,7 @@
 import { ChatError } from '../../../../chat/errors/chat-error.js';
-import { requireSchema } from '../../../../chat/store-access/schema.js';
-import { tables } from '../../../../chat/tables/tables.js';
 import { commandPattern, hookEvents } from '../../../../model/bots.js';
 import type { HookSettings } from '../../../../model/bots.js';
 import type { Store } from '../../../../storage/kv/store.js';
-import { interactionTables } from '../interactions/interaction-tables.js';
 import { botReasons } from '../reasons.js';
 import type { HookClient } from './hook-client.js';
 
@@ -26,7 +23,5 @@ export async function checkedHook(
   if (wish.command !== '' && !commandPattern.test(command))
     throw new ChatError(botReasons.HOOK_COMMAND_INVALID);
   if (!hookClient.accepts(url)) throw new ChatError(botReasons.HOOK_URL_INVALID);
-  if (events.includes('buttons')) await requireSchema(store, interactionTables.press.sinceSchema);
-  if (events.includes('escalations')) await requireSchema(store, tables.escalation.sinceSchema);
   return { url, events, command, withBots: withBots && command === '' };
 }

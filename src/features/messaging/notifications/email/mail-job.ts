@@ -6,7 +6,6 @@ import { isSuspended } from '../../../../chat/service/suspension.js';
 import { importUnfinished } from '../../../../chat/store-access/import-state.js';
 import { readRow, readRowPages } from '../../../../chat/store-access/read-rows.js';
 import { readRewind } from '../../../../chat/store-access/rewind.js';
-import { hasSchema } from '../../../../chat/store-access/schema.js';
 import { tryTransact } from '../../../../chat/store-access/transaction.js';
 import type { RowOf } from '../../../../chat/tables/table.js';
 import { tables } from '../../../../chat/tables/tables.js';
@@ -63,10 +62,7 @@ export class MailJob {
       name: 'mail_digests',
       firstDelay: 0,
       interval: parts.interval ?? minute,
-      run: async () =>
-        parts.mailer.isAvailable && (await hasSchema(parts.context.store, mailTables.box.sinceSchema))
-          ? this.round()
-          : 'skipped',
+      run: async () => (parts.mailer.isAvailable ? this.round() : 'skipped'),
       onSkip: () => this.looked.clear(),
       onError: (err) =>
         parts.context.logger.warn({ err }, 'emails about unread messages temporarily cannot be sent'),

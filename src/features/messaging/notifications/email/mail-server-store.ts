@@ -5,7 +5,6 @@ import { ChatError } from '../../../../chat/errors/chat-error.js';
 import { staffReader } from '../../../../chat/service/staff-reader.js';
 import type { Actor } from '../../../../chat/service/staff.js';
 import { read } from '../../../../chat/store-access/read-rows.js';
-import { firstSchemaWith, requireSchema } from '../../../../chat/store-access/schema.js';
 import {
   isLoopbackHost,
   isTokenUrl,
@@ -48,7 +47,6 @@ export class MailServerStore {
     secrets: OAuth2Secrets = {},
   ): Promise<void> {
     const hasOAuth2 = typed.tokenUrl !== undefined;
-    if (hasOAuth2) await requireSchema(this.core.context.store, firstSchemaWith.mailOAuth2);
     await this.core.service.change({
       reads: places,
       apply: (tx, [old, secret]) => {

@@ -3,7 +3,6 @@ import type { Caller } from '../../../../chat/context/types.js';
 import { ChatError, isRefusal } from '../../../../chat/errors/chat-error.js';
 import { callerAccount, callerProfile } from '../../../../chat/people/account-lookup.js';
 import { read, readRow } from '../../../../chat/store-access/read-rows.js';
-import { firstSchemaWith, hasSchema, requireSchema } from '../../../../chat/store-access/schema.js';
 import { transact } from '../../../../chat/store-access/transaction.js';
 import { day } from '../../../../platform/time/durations.js';
 import type { Store } from '../../../../storage/kv/store.js';
@@ -81,7 +80,6 @@ export class MailStore {
     await this.mailer.require();
     const address = requireAddress(typed);
     const { store, now, random } = this.context;
-    await requireSchema(store, mailTables.box.sinceSchema);
     const { accountId } = caller;
     const { username } = (await callerProfile(store, accountId)).record;
     const code = await transact(store, async (tx) => {
@@ -168,7 +166,7 @@ export class MailStore {
       // People without a password get no reset links, so they aren't asked.
       if (requireProof && (await callerAccount(store, caller.accountId)).account.record.passwordHash !== '')
         throw error;
-      return hasSchema(store, firstSchemaWith.unprovenAddresses);
+      return true;
     }
   }
 

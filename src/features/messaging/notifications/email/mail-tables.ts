@@ -77,7 +77,6 @@ export const mailTables = {
       },
       { isUnproven: { since: 2, before: undefined } },
     ),
-    sinceSchema: 3,
     accountExport: {
       position: 20,
       lines: ({ record: { address } }) => (address === '' ? [] : [{ type: 'mail', address }]),
@@ -95,7 +94,6 @@ export const mailTables = {
       count: number,
       countTime: number,
     }),
-    sinceSchema: 3,
   }),
   server: defineTable({
     key: keyIn.service('ms'),
@@ -115,7 +113,6 @@ export const mailTables = {
       },
       { tokenUrl: withOAuth2, clientId: withOAuth2, scope: withOAuth2 },
     ),
-    sinceSchema: 7,
   }),
   serverPassword: defineTable({
     key: keyIn.service('msp'),
@@ -125,7 +122,6 @@ export const mailTables = {
       { login: text, password: text, refreshToken: text },
       { refreshToken: withOAuth2 },
     ),
-    sinceSchema: 7,
     // It often opens the sender's mailbox, which keeps copies of reset links.
     backup: false,
   }),

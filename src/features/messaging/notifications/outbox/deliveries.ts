@@ -2,7 +2,6 @@ import { createHash } from 'node:crypto';
 import { lruCache } from '../../../../chat/concurrency/lru-cache.js';
 import type { ChatContext } from '../../../../chat/context/chat-context.js';
 import { readIntactRows, readRows } from '../../../../chat/store-access/read-rows.js';
-import { hasSchema } from '../../../../chat/store-access/schema.js';
 import { deleteRows, transact } from '../../../../chat/store-access/transaction.js';
 import { day } from '../../../../platform/time/durations.js';
 import { limits } from '../../../../storage/kv/limits.js';
@@ -77,7 +76,6 @@ export class Deliveries {
       return [...records].map(([name, record]) => ({ place: delivery.at(notification, name), record }));
     });
     this.unstored.clear();
-    if (!(await hasSchema(store, delivery.sinceSchema))) return;
     await deleteRows(
       store,
       ended.map((notification) => delivery.range(notification)),

@@ -28,7 +28,6 @@ export const outboxTables = {
       losses: number,
       reference: text,
     }),
-    sinceSchema: 8,
     backup: false,
   }),
 };

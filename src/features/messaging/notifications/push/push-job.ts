@@ -2,7 +2,6 @@ import { randomUUID } from 'node:crypto';
 import type { Core } from '../../../../chat/chat-host.js';
 import { importUnfinished } from '../../../../chat/store-access/import-state.js';
 import { readRow, readRowPages } from '../../../../chat/store-access/read-rows.js';
-import { hasSchema } from '../../../../chat/store-access/schema.js';
 import { Job } from '../../../../platform/jobs/job.js';
 import type { JobResult } from '../../../../platform/jobs/job.js';
 import { StoreError } from '../../../../storage/kv/store-error.js';
@@ -101,11 +100,7 @@ export class PushJob {
   /** Takes the work over or hands it over. In between, the feed drives it. */
   private async run(): Promise<JobResult> {
     const { context, isMyTurn } = this.parts;
-    if (
-      !this.isFollowing &&
-      !(isMyTurn() && (await hasSchema(context.store, pushTables.position.sinceSchema).catch(() => false)))
-    )
-      return 'skipped';
+    if (!this.isFollowing && !isMyTurn()) return 'skipped';
     // Sessions are restored last, and a device without its session would lose its subscription.
     if (!this.isFollowing && (await importUnfinished(context.store))) return 'skipped';
     let continues = false;

@@ -3,7 +3,6 @@ import type { ChatContext } from '../../../../chat/context/chat-context.js';
 import type { Caller } from '../../../../chat/context/types.js';
 import { ChatError } from '../../../../chat/errors/chat-error.js';
 import { read, readRow } from '../../../../chat/store-access/read-rows.js';
-import { requireSchema } from '../../../../chat/store-access/schema.js';
 import { transact } from '../../../../chat/store-access/transaction.js';
 import type { Store } from '../../../../storage/kv/store.js';
 import type { PushKeyPair, PushServices, PushSubscription } from './push-service.js';
@@ -44,7 +43,6 @@ export class PushStore {
     const { services } = this;
     if (!services) throw new ChatError(pushReasons.PUSH_OFF);
     const { store } = this.context;
-    await requireSchema(store, pushTables.keys.sinceSchema);
     return transact(store, async (tx) => {
       const stored = await tx.readRow(pushTables.keys.at());
       if (stored) return stored.record;
@@ -62,7 +60,6 @@ export class PushStore {
     if (!services.accepts(endpoint)) throw new ChatError(pushReasons.PUSH_ENDPOINT_INVALID);
     if (!services.isValid(subscription)) throw new ChatError(pushReasons.PUSH_KEYS_INVALID);
     const { store, now } = this.context;
-    await requireSchema(store, pushTables.subscription.sinceSchema);
     const { accountId, sessionId } = caller;
     const own = pushTables.subscription.at(accountId, sessionId);
     await transact(store, async (tx) => {

@@ -35,7 +35,6 @@ export const pushTables = {
       publicKey: bytes,
       privateKey: bytes,
     }),
-    sinceSchema: 3,
   }),
   subscription: defineTable({
     key: keyIn.push<[accountId: string, sessionId: string]>('s'),
@@ -46,22 +45,18 @@ export const pushTables = {
       withText: flag,
       createTime: number,
     }),
-    sinceSchema: 3,
   }),
   /** The session that uses an endpoint. `hash`: of the endpoint. */
   endpoint: defineTable({
     key: keyIn.push<[hash: string]>('e'),
     record: defineRecord<Device>('push endpoint', 1, { accountId: text, sessionId: text }),
-    sinceSchema: 3,
   }),
   alert: defineTable({
     key: keyIn.push<[accountId: string, sessionId: string, conversationId: string]>('a'),
     record: defineRecord<AlertRecord>('alert', 1, { seq: number, editTime: number, waiting: number }),
-    sinceSchema: 3,
   }),
   position: defineTable({
     key: keyIn.store('push'),
     record: defineRecord<PushPositionRecord>('position of push', 1, { revision: number, node: text }),
-    sinceSchema: 3,
   }),
 };

@@ -4,7 +4,7 @@ import { ChatError } from '../../../../chat/errors/chat-error.js';
 import { callerProfile, transactAs } from '../../../../chat/people/account-lookup.js';
 import { foldUsername, validateAnyName } from '../../../../chat/people/username.js';
 import { read, readRow } from '../../../../chat/store-access/read-rows.js';
-import { requireSchema } from '../../../../chat/store-access/schema.js';
+import { firstSchemaWith, requireSchema } from '../../../../chat/store-access/schema.js';
 import { tables } from '../../../../chat/tables/tables.js';
 import type { QuietHours } from '../../../../model/quiet/quiet-hours.js';
 import { week } from '../../../../platform/time/durations.js';
@@ -13,11 +13,6 @@ import type { QuietChange } from './quiet-changes.js';
 import { QuietPeriods } from './quiet-periods.js';
 import { neverQuiet, quietTables } from './quiet-tables.js';
 import type { QuietRecord } from './quiet-tables.js';
-
-/** The first schema that knows `urgent` in the record. */
-const urgentSchema = 6;
-/** The same for `escalations`. */
-const escalationsSchema = 9;
 
 /**
  * Stores people's quiet hours: one record for each, which notifications and mail read together with the messages. Whether a
@@ -37,8 +32,7 @@ export class QuietStore {
   async update({ accountId }: Caller, change: QuietChange): Promise<QuietHours> {
     const { store, now } = this.context;
     const { addPeople = [], removePeople = [], ...rest } = change;
-    await requireSchema(store, change.urgent === true ? urgentSchema : quietTables.quiet.sinceSchema);
-    if (change.escalations === false) await requireSchema(store, escalationsSchema);
+    if (change.escalations === false) await requireSchema(store, firstSchemaWith.quietEscalations);
     const [added, removed] = [await this.idsOf(addPeople), await this.idsOf(removePeople)];
     const missing = added.findIndex((id) => id === undefined);
     if (missing >= 0) throw new ChatError('ACCOUNT_NOT_FOUND', { about: addPeople[missing] ?? '' });

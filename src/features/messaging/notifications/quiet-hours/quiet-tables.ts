@@ -57,7 +57,6 @@ export const quietTables = {
       },
       { urgent: { since: 2, before: undefined }, escalations: { since: 3, before: undefined } },
     ),
-    sinceSchema: 3,
     changeEvent: 'quietHours',
   }),
 };

@@ -28,7 +28,7 @@ export function debianArchive({ stage, assembled, out, run, version, description
     `The licenses of the included software are in /opt/holdfast/${noticesFile}.`,
   ];
   put('usr/share/doc/holdfast/copyright', `${copyright.join('\n')}\n`);
-  for (const script of ['postinst', 'prerm', 'postrm'])
+  for (const script of ['preinst', 'postinst', 'prerm', 'postrm'])
     put(`DEBIAN/${script}`, ops(`debian/${script}`), 0o755);
   const control = {
     Package: 'holdfast',

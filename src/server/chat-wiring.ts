@@ -216,7 +216,6 @@ export class ChatWiring {
       health: {
         nodeId: config.cluster?.nodeId ?? 'standalone',
         conditions: this.parts.backend.cluster.conditions,
-        standsIn: () => this.parts.backend.standsInForOlder === true,
       },
       retention: config.retention,
       files,

@@ -1,8 +1,6 @@
 import { closeSync, existsSync, openSync } from 'node:fs';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { format } from 'node:util';
 import type { Logger } from 'pino';
-import { isRefusal } from '../chat/errors/chat-error.js';
 import { shownRegistration } from '../chat/service/service-settings.js';
 import type { ServiceSettings } from '../model/types.js';
 import { PkiFolder } from '../cluster/certs/pki-folder.js';
@@ -40,10 +38,6 @@ const stopTime = 15_000;
 const clusterStopTime = 45_000;
 /** Milliseconds for logging the last error. */
 const lastWords = 500;
-/** Milliseconds between attempts to offer the service to its first owner. */
-const offerPause = 1_000;
-/** Returned instead of a link while a new cluster can't create one yet. */
-const later = Symbol('later');
 /** The failures after which the server starts again by itself. */
 const restartPurposes: Partial<Record<EngineError['code'], string>> = {
   DAMAGED: "repair this node's data",
@@ -196,63 +190,29 @@ async function run(
   const failed = server.failure.then((error) => {
     throw error;
   });
-  const ended = new AbortController();
   const started = server.start().then(async () => {
-    const offer = ownerLink ? await offerOwnership(server, logger) : undefined;
-    const link = offer === later ? undefined : offer;
+    const link = ownerLink ? await offerOwnership(server, logger) : undefined;
     process.stdout.write(
       json ? await facts(server, config, link) : await banner(server, config, words, link),
     );
-    if (offer !== later) return;
-    const late = await offerLater(server, logger, ended.signal);
-    if (late !== undefined)
-      process.stdout.write(
-        json ? `${JSON.stringify({ event: 'owner_link', owner_link: late })}\n` : ownerLines(late),
-      );
   });
   // After the race below, errors of the losers are ignored.
   for (const loser of [failed, started]) loser.catch(() => undefined);
   if (config.cluster && !json) process.stdout.write(waitingLine(config.cluster, config));
-  try {
-    const first = await Promise.race([started, failed, stop]);
-    const signal = first ?? (await Promise.race([failed, stop]));
-    logger.info({ signal }, 'stopping');
-    return signal;
-  } finally {
-    ended.abort();
-  }
+  const first = await Promise.race([started, failed, stop]);
+  const signal = first ?? (await Promise.race([failed, stop]));
+  logger.info({ signal }, 'stopping');
+  return signal;
 }
 
-/**
- * Returns a link that makes its first user the owner. Undefined if there is an owner, or if the store does
- * not answer. `later` in a new cluster, which supports owners only some seconds after its last node has
- * started.
- */
-async function offerOwnership(
-  server: HoldfastServer,
-  logger: Logger,
-): Promise<string | typeof later | undefined> {
+/** Returns a link that makes its first user the owner. Undefined if there is an owner, or if the store does not answer. */
+async function offerOwnership(server: HoldfastServer, logger: Logger): Promise<string | undefined> {
   try {
     const code = await server.chat.invitations.offerOwnership();
     return code && pageLink(server, 'signup', code);
   } catch (error) {
-    if (isRefusal(error, 'UPGRADE_UNFINISHED')) return later;
     logger.warn({ err: error }, 'could not create the link for the first owner');
     return undefined;
-  }
-}
-
-/** Like `offerOwnership`, once it is possible; undefined if the signal aborts before. */
-async function offerLater(
-  server: HoldfastServer,
-  logger: Logger,
-  signal: AbortSignal,
-): Promise<string | undefined> {
-  for (;;) {
-    await sleep(offerPause, undefined, { signal, ref: false }).catch(() => undefined);
-    if (signal.aborted) return undefined;
-    const offer = await offerOwnership(server, logger);
-    if (offer !== later) return offer;
   }
 }
 

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { BotScope } from '../../src/api/holdfast/v1/bot_pb.js';
 import { newestSchema } from '../../src/chat/store-access/schema.js';
 import { checkBackup } from '../../src/data/backup/read-backup.js';
-import { holdFileName } from '../../src/node/backends/hold-file.js';
+import { holdFileName } from '../../src/node/migrations/hold-file.js';
 import { LmdbStore } from '../../src/storage/lmdb/lmdb-store.js';
 import { objects } from '../testkit/cli/cli-people.js';
 import { CommandLine } from '../testkit/cli/command-line.js';

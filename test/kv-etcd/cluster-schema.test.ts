@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { EtcdClient } from '../../src/cluster/etcd-client/etcd-client.js';
-import { raiseClusterSchema } from '../../src/node/backends/cluster-schema.js';
+import { raiseClusterSchema } from '../../src/node/migrations/raise-cluster-schema.js';
 import { EtcdCluster } from '../testkit/etcd/etcd-cluster.js';
 import { putSurely } from '../testkit/etcd/etcd-keys.js';
 

@@ -217,7 +217,7 @@ it("notifies of an urgent message while the program of the leader's node stands 
 }, 240_000);
 
 itLong(
-  'admin rotate-secrets works while a node is down, and names that node if it is of an older version',
+  'admin rotate-secrets works while a node is down, and names that node',
   async () => {
     const cluster = three();
     const [first, last] = [cluster.node(0), cluster.node(2)];
@@ -227,9 +227,6 @@ itLong(
     const { current: old } = await directory.secrets.read();
     const shell = new CommandLine(await temporaryFolder(), first.address);
     const { remaining } = await rotateWithoutLastNode(cluster.nodes, async () => {
-      await directory.refresh();
-      const older = JSON.stringify({ ...directory.get(last.id), schema: 6 });
-      await etcd.client.txn({ success: [put(nodePrefix + last.id, older)] }, { deadline: 30_000 });
       const here = ['--config', first.configPath, '--node-id', first.id];
       const { out, err } = await shell.run(['--json', 'admin', 'rotate-secrets', ...here]);
       expect(err).toBe('');
@@ -237,8 +234,7 @@ itLong(
       expect(directory.secrets.accepted).not.toContainEqual(old);
       return out;
     });
-    expect(remaining.slice(0, 2)).toMatchObject([
-      { id: 'older_nodes', names: [last.id] },
+    expect(remaining.slice(0, 1)).toMatchObject([
       // On a busy machine, another node can miss the request too.
       { id: 'unavailable_nodes', names: expect.arrayContaining([last.id]) as string[] },
     ]);

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { freePorts } from '../../harness/free-port.js';
 import { NodeRole } from '../../src/api/holdfast/v1/cluster_pb.js';
-import { writeHold } from '../../src/node/backends/hold-file.js';
+import { writeHold } from '../../src/node/migrations/hold-file.js';
 import { connect } from '../testkit/client/api-client.js';
 import { joinSurely } from '../testkit/client/patient-client.js';
 import { untilAvailable } from '../testkit/client/until-available.js';

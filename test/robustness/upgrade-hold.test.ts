@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { freePorts } from '../../harness/free-port.js';
 import { newestSchema } from '../../src/chat/store-access/schema.js';
-import { holdFileName, writeHold } from '../../src/node/backends/hold-file.js';
+import { holdFileName, writeHold } from '../../src/node/migrations/hold-file.js';
 import { openLocalEtcd } from '../../src/operations/operator/local-etcd.js';
 import { objects } from '../testkit/cli/cli-people.js';
 import { CommandLine } from '../testkit/cli/command-line.js';

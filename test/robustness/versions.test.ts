@@ -6,7 +6,7 @@ import { eventually } from '../../harness/deadline.js';
 import { freePorts } from '../../harness/free-port.js';
 import { newestSchema, readSchema } from '../../src/chat/store-access/schema.js';
 import type { EtcdClient } from '../../src/cluster/etcd-client/etcd-client.js';
-import { raiseClusterSchema } from '../../src/node/backends/cluster-schema.js';
+import { raiseClusterSchema } from '../../src/node/migrations/raise-cluster-schema.js';
 import { backUpData, restoreData } from '../../src/operations/backup/backup.js';
 import { exportData } from '../../src/operations/backup/export-import.js';
 import { openLocalEtcd } from '../../src/operations/operator/local-etcd.js';

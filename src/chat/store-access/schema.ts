@@ -11,8 +11,8 @@ import { readRow } from './read-rows.js';
  */
 export const newestSchema = 9;
 
-/** The oldest schema with which a single server starts without upgrading. Older ones lack too many features. */
-export const oldestServedSchema = 5;
+/** The oldest schema on which the chat runs. Older data is migrated first (src/node/migrations). */
+export const oldestServedSchema = 8;
 
 /** The first schema that permits each of these fields and behaviors. A new kind of row has `sinceSchema` in its table. */
 export const firstSchemaWith = {

@@ -15,8 +15,6 @@ import type { RotationRule, RotationRun, Secret } from './secret.js';
 export type RotationChoices = { readonly endSessions: boolean; readonly resetTwoFactor: boolean };
 
 export type RotationOptions = RotationChoices & {
-  /** Nodes up to 0.4.0 cache the push key and the key of refresh tokens, so those have to stay. Default: false. */
-  readonly hasOlderNodes?: boolean;
   readonly signal?: AbortSignal | undefined;
 };
 
@@ -42,8 +40,8 @@ export class SecretRotation {
   /** Throws StoreError or the signal's reason, and is partly done then. */
   async run(options: RotationOptions): Promise<RotationReport> {
     const { store } = this.parts.context;
-    const { endSessions, resetTwoFactor, hasOlderNodes = false, signal } = options;
-    const run = { replacesKeys: endSessions && !hasOlderNodes, signal };
+    const { endSessions, resetTwoFactor, signal } = options;
+    const run = { replacesKeys: endSessions, signal };
     signal?.throwIfAborted();
     await removeSecret(store, tables.linkSecret.at());
     const replaced: SecretItem[] = [{ id: 'link_secret' }];

@@ -28,8 +28,6 @@ export interface Backend {
   readonly runsJobs: boolean;
   /** Whether this node is unfit while another one is fit. It is not `ready` then, but still serves. */
   readonly sendsClientsAway?: boolean;
-  /** Whether this node posts system alerts, because the leader runs a version without them. */
-  readonly standsInForOlder?: boolean;
   /** No other server can write to the store, now or later. */
   readonly alone: boolean;
   /** Undefined for a single server. */

@@ -1,5 +1,4 @@
 import { join } from 'node:path';
-import { NodeHealth } from '../../api/holdfast/v1/cluster_pb.js';
 import type { LiveShare } from '../../chat/presence/live-signals.js';
 import type { IndexResponse, IndexQuery } from '../../features/messaging/search/search-index.js';
 import type { Electorate } from '../../features/identity/single-sign-on/break-glass/outage-votes.js';
@@ -21,7 +20,6 @@ import type { ZoneCluster } from '../dns/cluster-zone.js';
 import { nameConditions } from '../conditions/name-conditions.js';
 import { clusterRequestTimeout } from '../../rpc/limits/request-deadline.js';
 import type { OwnAddresses } from '../peers/node-directory.js';
-import { standsInForOlder } from '../peers/older-leader.js';
 import { searchRemoteIndexes } from '../peers/remote-search.js';
 import { announcedAddresses } from '../public-url/announced-addresses.js';
 import type { Addresses } from '../../rpc/request-context.js';
@@ -103,8 +101,10 @@ export class ClusterBackend implements Backend {
 
   async start(beforeAnnouncing?: (store: Store) => Promise<void>): Promise<Store> {
     const { engine, state } = this;
-    const { trust, repair, erasure, leadership, ownCopy, health } = this.parts;
+    const { trust, repair, erasure, leadership, ownCopy, health, migration } = this.parts;
     const { conditions } = health;
+    conditions.watch(() => migration.conditions);
+    await migration.awaitJoin();
     await trust.prepare();
     if (this.end.signal.aborted) throw new StoreError('CLOSED', 'the node was stopped during startup');
     conditions.watch(() => trust.conditions);
@@ -159,21 +159,6 @@ export class ClusterBackend implements Backend {
 
   get raftHost(): string {
     return this.engine.listen.host;
-  }
-
-  get standsInForOlder(): boolean {
-    const { state } = this;
-    const { peers, directory } = this.parts;
-    return standsInForOlder({
-      nodeId: this.nodeId,
-      leaderId: state.reaching
-        ? state.members.find(({ id }) => id === state.member?.leaderId)?.name
-        : undefined,
-      healthy: [...peers.statuses.values()]
-        .filter(({ health }) => health === NodeHealth.HEALTHY)
-        .map(({ id }) => id),
-      schemaOf: (id) => directory.get(id)?.schema,
-    });
   }
 
   async openBlobs(turns: BlockScheduler): Promise<BlobStore> {
@@ -255,18 +240,18 @@ export class ClusterBackend implements Backend {
     store: EtcdStore,
     beforeAnnouncing?: (store: Store) => Promise<void>,
   ): Promise<Store> {
-    const { schema, trust, peers, leadership, joining, repair } = this.parts;
+    const { schema, migration, trust, peers, leadership, joining, repair } = this.parts;
     this.engine.sharedStatus.hasOnlyCommits = (from, to) => store.hasOnlyCommits(from, to);
     await schema.requireKnown(store);
     this.cluster.conditions.watch(() => schema.hold.conditions);
     await beforeAnnouncing?.(store);
     await awaitCondition(this.end.signal, async () => (await trust.start()) && this.watch.join());
+    await migration.awaitSchema(async () => this.watch.meet());
     this.watch.start();
     peers.start();
     leadership.start();
     joining?.start();
     repair.witnesses.wake();
-    await schema.awaitInitial(store);
     await awaitTime(this.end.signal, this.cluster.clock, this.options.logger);
     await this.watch.meet();
     return new BarrierStore(new CachedStore(store, { isServing: () => store.answering }));

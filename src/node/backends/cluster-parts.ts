@@ -14,6 +14,8 @@ import type { LeaderAddress } from '../forwarding/leader-link.js';
 import { WriterLinks } from '../forwarding/writer-links.js';
 import { isInGoodOrder } from '../leadership/job-runner.js';
 import { Leadership } from '../leadership/leadership.js';
+import { ClusterMigration } from '../migrations/cluster-migration.js';
+import { ClusterSchema } from '../migrations/cluster-schema.js';
 import type { NodeIdentity } from '../../rpc/node-view.js';
 import type { PortCertificates } from '../../transport/network/certificates.js';
 import type { ServiceClock } from '../clock/service-clock.js';
@@ -31,7 +33,6 @@ import type { StoredCluster } from '../survivor/stored-cluster.js';
 import { ClusterBlobs } from './cluster-blobs.js';
 import { ClusterHealth } from './cluster-health.js';
 import { ClusterRepair } from './cluster-repair.js';
-import { ClusterSchema } from './cluster-schema.js';
 import { ClusterTrust } from './cluster-trust.js';
 import { createJoining } from './cluster-joining.js';
 import { NodeState } from './node-state.js';
@@ -70,6 +71,7 @@ export class ClusterParts {
   readonly leaderLink: LeaderLink;
   readonly writerLinks: WriterLinks;
   readonly schema: ClusterSchema;
+  readonly migration: ClusterMigration;
   readonly health: ClusterHealth;
   readonly blobs: ClusterBlobs;
   readonly ownCopy: OwnCopy;
@@ -133,6 +135,10 @@ export class ClusterParts {
       serverData: config.serverData,
       onHoldChange: () => state.announce(state.own),
       announce: async () => directory.announce(nodeId, state.own),
+    });
+    this.migration = new ClusterMigration({
+      ...linked,
+      serverData: config.serverData,
       listMembers: async () => this.listMembers(),
     });
     this.health = new ClusterHealth({
@@ -163,7 +169,8 @@ export class ClusterParts {
       addresses: () => state.own,
       missing: () => state.reports.missing,
       unindexedMessages: () => state.reports.unindexedMessages,
-      reaches: (member) => state.reaches(member),
+      // Other nodes leave jobs and writes to a healthy node.
+      reaches: (member) => state.reaches(member) && !this.migration.isWaiting,
       isFit: () => leadership.isFit,
     });
   }
@@ -201,21 +208,18 @@ export class ClusterParts {
     this.state.members = stored.members;
   }
 
-  /** Healthy nodes first. A node that is reached in plain text is left out, because the connection may be plain text too. */
+  /** Healthy nodes first. */
   private relays(): ReturnType<DetourDependencies['relays']> {
     const { peers, nodeClient } = this;
     const isHealthy = (id: string): boolean => peers.statuses.get(id)?.health === NodeHealth.HEALTHY;
     const nodes = [...peers.addresses]
-      .filter(([, node]) => nodeClient.isPrivate(node))
       .sort(([a], [b]) => Number(isHealthy(b)) - Number(isHealthy(a)));
     return new Map(nodes.map(([id, node]) => [id, () => nodeClient.duplex(NodeService.method.tunnel, node)]));
   }
 
-  /** Undefined if the connection would be plain text over the network. */
   private forwardingAddress(nodeId: string): LeaderAddress | undefined {
     const { commitSecret } = this.directory;
     const node = this.peers.addresses.get(nodeId);
-    if (!node || commitSecret === undefined) return undefined;
-    return this.nodeClient.isPrivate(node) ? { ...node, commitSecret } : undefined;
+    return node && commitSecret !== undefined ? { ...node, commitSecret } : undefined;
   }
 }

@@ -92,7 +92,7 @@ export class ClusterTrust {
       },
     });
     this.reconciler = new SecretReconciler({
-      ...{ secrets, directory, logger },
+      ...{ secrets, logger },
       listMembers: async () => engine.membership.list(),
       elapsed: () => performance.now(),
     });
@@ -173,7 +173,7 @@ export class ClusterTrust {
   private async read(): Promise<StoredSecrets> {
     const stored = await this.directory.secrets.read();
     this.members = await this.dependencies.engine.membership.list();
-    await (this.tokens ?? this.directory).refresh();
+    await this.directory.refresh();
     return stored;
   }
 

@@ -5,12 +5,10 @@ import type { Logger } from 'pino';
 import { NodeHealth, NodeRole, SpaceLevel } from '../../api/holdfast/v1/cluster_pb.js';
 import { nothingMissing } from '../../chat/blob-replication/blob-reconciler.js';
 import type { MissingBlobs } from '../../chat/blob-replication/blob-reconciler.js';
-import { tables } from '../../chat/tables/tables.js';
 import { importUnfinished } from '../../chat/store-access/import-state.js';
 import { readIncarnation } from '../../chat/store-access/incarnation.js';
 import {
   newestSchema,
-  oldestServedSchema,
   raiseSchema,
   readSchema,
   requireKnownSchema,
@@ -44,8 +42,9 @@ import { DamagedRows } from '../repair/damaged-rows.js';
 import type { Addresses } from '../../rpc/request-context.js';
 import type { Cluster, ClusterStatus, NodeStatus, ChatReports } from '../status/cluster.js';
 import type { Backend } from './backend.js';
-import { isInForce, readHold } from './hold-file.js';
-import { UpgradeHold } from './upgrade-hold.js';
+import { migrateSingle } from '../migrations/migrate-single.js';
+import type { SingleMigrationOptions } from '../migrations/migrate-single.js';
+import { UpgradeHold } from '../migrations/upgrade-hold.js';
 
 /** Free space in bytes below which the level is LOW. The store itself reserves some space. */
 const low = 256 * 1_024 * 1_024;
@@ -58,23 +57,19 @@ const spaceInterval = 10_000;
 
 const nodeId = 'standalone';
 
-const upgradePostponed = (schema: number): Condition => ({
+const upgradePostponed: Condition = {
   id: 'UPGRADE_POSTPONED',
   severity: 'warning',
   nodeId,
-  message:
-    'The data could not be upgraded at the last start. ' +
-    `Features that need the new schema are turned off${schema < tables.signingKey.sinceSchema ? ', and anyone with a copy of the data folder could use it to sign in' : ''}.`,
+  message: 'The data could not be upgraded at the last start. Features that need the new schema are turned off.',
   remedy:
     'Fix the cause shown in the log, such as a full disk or an unreachable bucket, and restart the server.',
-});
+};
 
-export type StandaloneOptions = {
+export type StandaloneOptions = SingleMigrationOptions & {
   readonly config: Config;
   readonly logger: Pick<Logger, 'info' | 'warn' | 'error'>;
   readonly observe: BatchObserver;
-  /** Runs before the data is upgraded, and returns where the backup is. Throws StartError. */
-  readonly backUp: (store: Store) => Promise<string>;
   /** Tells the operator how to get the server back. */
   readonly restoreAdvice: (damage: DamagedDatabase) => string;
 };
@@ -157,7 +152,7 @@ export class StandaloneBackend implements Backend, Cluster {
           `an import or restore into ${config.serverData} was interrupted. Finish it first by running it again with the same file.`,
         );
       }
-      await tryUpgrade(store, options);
+      await migrateSingle(store, options);
       await store.holdReserve();
       await store.watchForDamage((err) => logger.warn({ err }, 'could not check the database for damage'));
       if (store.erasureWaits) {
@@ -189,7 +184,7 @@ export class StandaloneBackend implements Backend, Cluster {
     this.spaceJob.start();
     const { hold } = this;
     this.conditions.watch(() =>
-      hold.schema < newestSchema && !hold.current ? [upgradePostponed(hold.schema)] : hold.conditions,
+      hold.schema < newestSchema && !hold.current ? [upgradePostponed] : hold.conditions,
     );
     hold.start();
     return Promise.resolve(this.store);
@@ -306,45 +301,6 @@ function explainDamage({ restoreAdvice }: StandaloneOptions, cause: unknown): St
 async function lastWrite(folder: string): Promise<StoredTime | undefined> {
   const found = await stat(databaseIn(folder)).catch(() => undefined);
   return found && { time: found.mtimeMs, jump: 0 };
-}
-
-/** Upgrades older data unless it is held, or postpones that if it fails and the data can be served as it is. Throws StartError. */
-async function tryUpgrade(store: LmdbStore, options: StandaloneOptions): Promise<void> {
-  const { config, logger } = options;
-  const schema = await readSchema(store);
-  if (schema >= newestSchema) return;
-  if (await isHeld(store, config)) {
-    if (schema >= oldestServedSchema) return;
-    throw new StartError(
-      `the upgrade is on hold, but this version cannot run on data with schema ${schema}. Run "holdfast upgrade finalize", or go back to the previous version.`,
-    );
-  }
-  if (schema < oldestServedSchema) return upgrade(store, options);
-  // The backup must not take the space of the reserve.
-  await store.holdReserve();
-  try {
-    await upgrade(store, options);
-  } catch (error) {
-    logger.warn({ err: error, schema }, 'the data upgrade is postponed until the next start');
-  }
-}
-
-async function isHeld(store: Store, { serverData }: Config): Promise<boolean> {
-  return isInForce(await readHold(serverData), await readSchema(store));
-}
-
-/** Raises the data to this program's schema. Makes a backup first, and throws StartError if that fails. */
-async function upgrade(store: Store, { config, logger, backUp }: StandaloneOptions): Promise<void> {
-  // New data has no accounts yet, and nothing to go back to.
-  if ((await store.count(tables.account.range())) === 0) {
-    await raiseSchema(store);
-    return;
-  }
-  const backup = await backUp(store);
-  // A backup can take minutes, during which `upgrade hold` still succeeds.
-  if (await isHeld(store, config)) return;
-  await raiseSchema(store);
-  logger.info({ backup }, 'the data was upgraded. To go back to the previous version, restore this backup.');
 }
 
 /** Logs that the disk fails, but not for every call. */

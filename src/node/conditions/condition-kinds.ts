@@ -49,6 +49,11 @@ export const conditionKinds: Readonly<Record<string, ConditionKind>> = {
   CERTIFICATE_EXPIRED: { delay: 0, hides: ['CERTIFICATE_EXPIRING'], alerts: ['HoldfastCertificateExpired'] },
   DISK_FULL: { urgency: 'damage', hides: ['DISK_LOW', 'FILES_REFUSED', 'COPIES_MISSING'] },
   DATABASE_FULL: { delay: 0, hides: ['DATABASE_LOW'], alerts: ['HoldfastSpaceFull'] },
+  UPGRADE_BLOCKED: {
+    urgency: 'halt',
+    hides: ['NODE_DOWN'],
+    hidesEverywhere: ['NO_MAJORITY', 'NO_FAULT_TOLERANCE', ...needsStore],
+  },
   PAGES_REFUSED: { delay: 0 },
   WORKSPACE_EMPTY: { delay: 0 },
   STORE_UNAVAILABLE: { delay: 30 * second, grace: 5 * second, hidesEverywhere: needsStore },

@@ -15,7 +15,7 @@ const makeRoom =
 /** A coarse scale, so that the message stays the same while the offset drifts. */
 const offsets = { 'a day': 86_400_000, 'an hour': 3_600_000, 'a minute': 60_000 };
 
-/** The conditions that follow from the fields of one node's status. Nodes of older versions send those too. */
+/** The conditions that follow from the fields of one node's status. */
 export function nodeConditions(status: Status): Condition[] {
   const name = nodeName(status.id);
   return [diskProblems, clockProblems, otherProblems]

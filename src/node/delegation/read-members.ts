@@ -25,7 +25,7 @@ export async function readMembers({ serverData, cluster, dns, url }: Config): Pr
       { cause },
     );
   });
-  const saved = new ZoneMembers(path, new URL(url));
+  const saved = new ZoneMembers(path);
   await saved.load();
   const members = saved.update({ id: nodeId, votes: true, record: undefined }, []);
   // A node that has just joined knows the others only by name. Their records must not look stale.

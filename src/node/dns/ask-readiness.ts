@@ -5,7 +5,6 @@ import {
   NodeService,
   Readiness as ApiReadiness,
 } from '../../api/holdfast/internal/v1/node_pb.js';
-import { NodeHealth } from '../../api/holdfast/v1/cluster_pb.js';
 import type { NodeAddress, NodeClient } from '../peers/node-client.js';
 import { patience, roundInterval } from './readiness-view.js';
 import type { Readiness } from './readiness-view.js';
@@ -28,16 +27,11 @@ export function decodeReadiness(readiness: ApiReadiness): Readiness {
   return readiness === ApiReadiness.READY ? 'ready' : 'waiting';
 }
 
-/** Throws if the node does not respond. `hasStream`: the node also responds to `AskReadiness`. */
+/** Throws if the node does not respond. */
 export async function askReadiness(
   calls: Pick<NodeClient, 'ask'>,
   address: NodeAddress,
-): Promise<{ readonly readiness: Readiness; readonly hasStream: boolean }> {
+): Promise<Readiness> {
   const bytes = await calls.ask(NodeService.method.getNode, address, request, answerTime);
-  const { readiness, node } = fromBinary(GetNodeResponseSchema, bytes);
-  if (readiness !== ApiReadiness.UNSPECIFIED)
-    return { readiness: decodeReadiness(readiness), hasStream: true };
-  // Nodes up to 0.4.0 respond with their status.
-  const isHealthy = node?.health === NodeHealth.HEALTHY && !node.diverged;
-  return { readiness: isHealthy ? 'ready' : 'waiting', hasStream: false };
+  return decodeReadiness(fromBinary(GetNodeResponseSchema, bytes).readiness);
 }

@@ -1,12 +1,7 @@
-import { create, toBinary } from '@bufbuild/protobuf';
 import { pino } from 'pino';
 import { expect, it, onTestFinished } from 'vitest';
 import { temporaryFolder } from '../../../test/testkit/temporary-folder.js';
-import { GetNodeResponseSchema } from '../../api/holdfast/internal/v1/node_pb.js';
-import { NodeHealth } from '../../api/holdfast/v1/cluster_pb.js';
-import type { NodeAddress } from '../peers/node-client.js';
 import type { ZoneRecord } from '../peers/node-directory.js';
-import { askReadiness } from './ask-readiness.js';
 import { ClusterZone } from './cluster-zone.js';
 
 const authority = 'letsencrypt.org';
@@ -47,16 +42,4 @@ it('does not delay a stop if no other node can take the visitors', async () => {
   const zone = await start({ addresses: [] });
   const nextTurn = new Promise((resolve) => setImmediate(resolve, 'waiting'));
   expect(await Promise.race([zone.drain().then(() => 'drained'), nextTurn])).toBe('drained');
-});
-
-it.each([
-  [{ health: NodeHealth.HEALTHY }, 'ready'],
-  [{ health: NodeHealth.HEALTHY, diverged: true }, 'waiting'],
-  [{ health: NodeHealth.NO_QUORUM }, 'waiting'],
-])('judges an older node by its status: %j', async (node, readiness) => {
-  const bytes = Buffer.from(toBinary(GetNodeResponseSchema, create(GetNodeResponseSchema, { node })));
-  expect(await askReadiness({ ask: async () => Promise.resolve(bytes) }, {} as NodeAddress)).toEqual({
-    readiness,
-    hasStream: false,
-  });
 });

@@ -55,7 +55,7 @@ export class ClusterZone implements ZoneSource {
 
   constructor(private readonly dependencies: ClusterZoneDependencies) {
     const { settings, url, folder, logger, observer } = dependencies;
-    this.members = new ZoneMembers(join(folder, 'zone.json'), new URL(url));
+    this.members = new ZoneMembers(join(folder, 'zone.json'));
     this.latest = { name: settings.zone, nodes: [], current: false, caa: [] };
     const { port, listen } = settings;
     this.nameServer = new NameServer({ source: this, port, listen, log: logger, jobs: observer });

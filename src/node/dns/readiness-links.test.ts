@@ -2,7 +2,6 @@ import { EventEmitter } from 'node:events';
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { GetNodeResponseSchema, Readiness as ApiReadiness } from '../../api/holdfast/internal/v1/node_pb.js';
-import { NodeHealth } from '../../api/holdfast/v1/cluster_pb.js';
 import { encodeBinary } from '../../platform/protobuf/binary.js';
 import type { NodeAddress, NodeClient } from '../peers/node-client.js';
 import { answerTime } from './ask-readiness.js';
@@ -34,12 +33,6 @@ it('needs one call, and asks over a stream afterwards', async () => {
   other.readiness = 'waiting';
   expect(await links.ask('b')).toBe('waiting');
   expect(ask).toHaveBeenCalledTimes(1);
-});
-
-it('calls an older node each time', async () => {
-  const { ask, links } = start({ node: { health: NodeHealth.HEALTHY } });
-  expect([await links.ask('b'), await links.ask('b')]).toEqual(['ready', 'ready']);
-  expect(ask).toHaveBeenCalledTimes(2);
 });
 
 it('gives up a silent stream, and begins again with a call', async () => {

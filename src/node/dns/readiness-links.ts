@@ -1,5 +1,5 @@
 // A call costs several times as much as a message on an open stream, and every node asks every other one twice a second. So
-// only the first question is a call. Nodes up to 0.4.0 have no such stream, and get a call each time.
+// only the first question is a call.
 import type { ClientDuplexStream } from '@grpc/grpc-js';
 import { AskReadinessResponseSchema, NodeService } from '../../api/holdfast/internal/v1/node_pb.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
@@ -29,8 +29,8 @@ export class ReadinessLinks {
     if (link) return link.ask();
     const address = this.addressOf(nodeId);
     if (!address) throw new Error('the node has not announced an address');
-    const { readiness, hasStream } = await askReadiness(this.calls, address);
-    if (hasStream && readiness !== 'leaving' && !this.closed) {
+    const readiness = await askReadiness(this.calls, address);
+    if (readiness !== 'leaving' && !this.closed) {
       const stream = this.calls.duplex(NodeService.method.askReadiness, address);
       this.links.set(nodeId, new Link(stream, () => this.links.delete(nodeId)));
     }

@@ -5,25 +5,24 @@ import { temporaryFolder } from '../../../test/testkit/temporary-folder.js';
 import { ZoneMembers } from './zone-members.js';
 import type { KnownMember, ZoneMember } from './zone-members.js';
 
-const url = new URL('https://chat.test');
 const member = (id: string, addresses: string[], isConfigured = false): KnownMember => ({
   ...{ id, votes: true },
-  record: { web: '', zone: { addresses, isConfigured } },
+  record: { zone: { addresses, isConfigured } },
 });
 const [a, b] = [member('a', ['203.0.113.1']), member('b', ['203.0.113.2'])];
 const shown = (members: readonly ZoneMember[]) =>
   members.map(({ id, addresses }) => [id, ...addresses].join(' '));
 const view = (own: KnownMember, ...others: KnownMember[]) =>
-  shown(new ZoneMembers('', url).update(own, others));
+  shown(new ZoneMembers('').update(own, others));
 
 it('remembers the members over a restart, until the cluster lists others', async () => {
   const path = join(await temporaryFolder(), 'zone.json');
   await writeFile(path, '[{"damaged');
-  const before = new ZoneMembers(path, url);
+  const before = new ZoneMembers(path);
   await before.load();
   before.update(a, [a, b]);
   await before.save();
-  const after = new ZoneMembers(path, url);
+  const after = new ZoneMembers(path);
   await after.load();
   const both = ['a 203.0.113.1', 'b 203.0.113.2'];
   expect(shown(after.update(a, []))).toEqual(both);
@@ -46,12 +45,6 @@ it('keeps private addresses on a private network', () => {
   ]);
 });
 
-it.each([
-  ['https://203.0.113.2:443', 'b 203.0.113.2'],
-  ['https://[2001:db8::2]:443', 'b 2001:db8::2'],
-  ['https://203.0.113.2:8080', 'b'],
-  ['https://beta.test:443', 'b'],
-  ['', 'b'],
-])('takes the address of an older node from "%s"', (web, expected) => {
-  expect(view(a, { ...b, record: { web } })[1]).toBe(expected);
+it('has no address for a member that announces none', () => {
+  expect(view(a, { ...b, record: {} })[1]).toBe('b');
 });

@@ -1,11 +1,10 @@
 import { readFile } from 'node:fs/promises';
-import { isIP, isIPv4 } from 'node:net';
+import { isIPv4 } from 'node:net';
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { replaceFile } from '../../platform/folder/replace-file.js';
-import { hostOf, isLoopback } from '../../transport/network/bind-address.js';
 import { zoneRecordSchema } from '../peers/node-directory.js';
-import type { OwnAddresses, ZoneRecord } from '../peers/node-directory.js';
+import type { OwnAddresses } from '../peers/node-directory.js';
 import { isPrivateAddress } from './public-addresses.js';
 
 const memberSchema = zoneRecordSchema.extend({ id: z.string(), votes: z.boolean() });
@@ -16,7 +15,7 @@ export type ZoneMember = z.infer<typeof memberSchema>;
 export type KnownMember = {
   readonly id: string;
   readonly votes: boolean;
-  readonly record: Pick<OwnAddresses, 'web' | 'zone'> | undefined;
+  readonly record: Pick<OwnAddresses, 'zone'> | undefined;
 };
 
 /** The members and their public addresses. A file has the last known ones, because a node may start with damaged data. */
@@ -26,7 +25,6 @@ export class ZoneMembers {
 
   constructor(
     private readonly path: string,
-    private readonly url: URL,
   ) {}
 
   async load(): Promise<void> {
@@ -46,7 +44,7 @@ export class ZoneMembers {
     this.last = [self, ...listed.filter(({ id }) => id !== own.id)]
       .map(({ id, votes, record }) => {
         const before = this.last.find((member) => member.id === id);
-        return { ...(record ? this.zoneRecordOf(record) : (before ?? { addresses: [] })), id, votes };
+        return { ...((record ? record.zone : before) ?? { addresses: [] }), id, votes };
       })
       .sort((a, b) => (a.id < b.id ? -1 : 1));
     return withoutHidden(this.last);
@@ -57,16 +55,6 @@ export class ZoneMembers {
     if (isDeepStrictEqual(last, this.saved)) return;
     await replaceFile(this.path, JSON.stringify(last));
     this.saved = last;
-  }
-
-  /** Nodes up to 0.4.0 announce only a web address, which may be that of the public URL with an IP address for its host. */
-  private zoneRecordOf({ zone, web }: Pick<OwnAddresses, 'web' | 'zone'>): ZoneRecord {
-    if (zone) return zone;
-    if (!URL.canParse(web)) return { addresses: [] };
-    const { protocol, port, hostname } = new URL(web);
-    const host = hostOf(hostname);
-    const fits = protocol === this.url.protocol && port === this.url.port;
-    return { addresses: fits && isIP(host) !== 0 && !isLoopback(host) ? [host] : [] };
   }
 }
 

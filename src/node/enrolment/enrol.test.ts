@@ -11,6 +11,7 @@ import { EnrolledSchema, JoinService } from '../../api/holdfast/internal/v1/join
 import type { EnrolRequest } from '../../api/holdfast/internal/v1/join_pb.js';
 import { makeAuthority, makeNodeCertificate } from '../../cluster/certs/certificate-maker.js';
 import { keyFingerprint } from '../../cluster/certs/node-certificate.js';
+import { oldestServedSchema } from '../../chat/store-access/schema.js';
 import { enrol, findWarnings } from './enrol.js';
 
 vi.setConfig({ testTimeout: 60_000 });
@@ -23,6 +24,7 @@ async function startNode({
   signer = authority,
   shown = authority,
   name = '127.0.0.1',
+  schema = oldestServedSchema,
   respond = (): MessageInitShape<typeof EnrolledSchema> => ({ certificate: 'issued' }),
 } = {}) {
   const { certificate, key } = await makeNodeCertificate(signer, [name], lifetime);
@@ -30,6 +32,7 @@ async function startNode({
   const handler = connectNodeAdapter({
     routes: (router) =>
       void router.rpc(JoinService.method.enrol, (request) => {
+        if (request.schema < schema) return { outcome: { case: 'refusal' as const, value: 'too old' } };
         requests.push(request);
         return { outcome: { case: 'enrolled' as const, value: respond() } };
       }),
@@ -74,6 +77,12 @@ it('passes over nodes that are dead or cut off', async () => {
   await expect(enrolAt(dead)).rejects.toThrow(`${dead}: connection refused`);
   await expect(enrolAt(cutOff.address)).rejects.toThrow('cannot reach a majority');
   expect((await enrolAt(dead, cutOff.address, (await startNode()).address)).certificate).toBe('issued');
+});
+
+it('neither joins nor replaces a node of a cluster whose data is too old to serve', async () => {
+  const { address, requests } = await startNode({ schema: oldestServedSchema - 1 });
+  await expect(enrolAt(address)).rejects.toThrow('run "holdfast upgrade finalize"');
+  expect(requests.every(({ validateOnly }) => validateOnly)).toBe(true);
 });
 
 it('spends no use if this machine cannot reach a running member', async () => {

@@ -1,9 +1,10 @@
 import type { Enrolled, JoinMember } from '../../api/holdfast/internal/v1/join_pb.js';
-import { newestSchema } from '../../chat/store-access/schema.js';
+import { newestSchema, oldestServedSchema } from '../../chat/store-access/schema.js';
 import { addsBesideDead, has, parseVersion } from '../../cluster/etcd-supervisor/etcd-version.js';
 import { parseAddress } from '../../cluster/etcd-supervisor/peers.js';
 import type { Peers } from '../../cluster/etcd-supervisor/peers.js';
 import { version } from '../../process/version.js';
+import { releaseFor } from '../migrations/migrations.js';
 import { askCluster } from './join-client.js';
 import { JoinError } from './join-error.js';
 import type { JoinToken } from './join-token.js';
@@ -64,11 +65,10 @@ export async function enrol(options: EnrolOptions): Promise<Enrolment> {
     publicKey,
     replace,
     probe: listener.nonce,
-    schema: newestSchema,
   };
-  const ask = async (validateOnly: boolean): Promise<Enrolled> =>
+  const ask = async (validateOnly: boolean, schema: number = newestSchema): Promise<Enrolled> =>
     askCluster({ nodes: token.nodes, pin: token.pin, signal }, async (client) => {
-      const { outcome } = await client.enrol({ ...request, validateOnly }, signal && { signal });
+      const { outcome } = await client.enrol({ ...request, validateOnly, schema }, signal && { signal });
       if (outcome.case === 'enrolled') return outcome.value;
       throw new JoinError(
         outcome.value ??
@@ -79,6 +79,11 @@ export async function enrol(options: EnrolOptions): Promise<Enrolment> {
     await listener.listen(listenHost, raftPort);
     await listener.listen(listenHost, peerPort);
     const preview = await ask(true);
+    // A cluster doesn't tell its schema, but refuses a program that is too old for it.
+    if (await ask(true, oldestServedSchema - 1).catch(() => undefined))
+      throw new JoinError(
+        `the cluster's data is too old for this version. Upgrade all nodes to ${releaseFor(oldestServedSchema)} or later, and run "holdfast upgrade finalize" on one of them.`,
+      );
     await Promise.all(preview.members.filter(({ up }) => up).map(requireReachable));
     await requireAcceptedSource(preview, listener.source);
     const enrolled = await ask(false);

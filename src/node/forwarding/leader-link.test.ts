@@ -1,5 +1,4 @@
 import { EventEmitter } from 'node:events';
-import { status } from '@grpc/grpc-js';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { LeaderLink } from './leader-link.js';
 
@@ -56,15 +55,12 @@ it('keeps one stream, and makes another one for another leader', () => {
   expect(streams.every(({ cancelled }) => cancelled)).toBe(true);
 });
 
-it('tries a node again after a second, and one whose program is older after half a minute', () => {
+it('tries a node again after a second', () => {
   const { streams, follow } = begin();
   follow('one', 0);
   streams[0]?.emit('error', new Error('gone'));
   expect(follow('one', 900)).toBe(1);
   expect(follow('one', 1_100)).toBe(2);
-  streams[1]?.emit('error', Object.assign(new Error('what?'), { code: status.UNIMPLEMENTED }));
-  expect(follow('one', 30_000)).toBe(2);
-  expect(follow('one', 32_000)).toBe(3);
 });
 
 it('gives up a stream on which nothing comes', () => {

@@ -1,5 +1,3 @@
-import { status } from '@grpc/grpc-js';
-import type { ServiceError } from '@grpc/grpc-js';
 import type { ForwardOptions } from '../../storage/etcd/forward-supervisor.js';
 import type { LeaderNode } from '../../storage/etcd/forwarding.js';
 import { StoreError } from '../../storage/kv/store-error.js';
@@ -16,8 +14,6 @@ import type { Supervise } from './forwarding-writer.js';
 const patience = 5_000;
 /** Milliseconds between the end of a stream and the next attempt. */
 const pause = 1_000;
-/** The same if the other node runs an older version, which does not know the method. */
-const olderPause = 30_000;
 
 /** `commitSecret`: the secret that the nodes share and never send. */
 export type LeaderAddress = NodeAddress & { readonly commitSecret: string };
@@ -80,12 +76,11 @@ export class LeaderLink implements LeaderNode {
     }
     for (const line of this.lines) if (line.silence > patience) line.cancel();
     if (!leader || this.line || performance.now() < this.next) return;
-    const line = new ForwardingClient(this.calls.commits(leader), leader.commitSecret, (error) => {
+    const line = new ForwardingClient(this.calls.commits(leader), leader.commitSecret, () => {
       this.lines.delete(line);
       if (this.line !== line) return;
       this.line = undefined;
-      const older = (error as Partial<ServiceError> | undefined)?.code === status.UNIMPLEMENTED;
-      this.next = performance.now() + (older ? olderPause : pause);
+      this.next = performance.now() + pause;
     });
     line.onLate = () => {
       if (this.line === line) this.onLate();

@@ -49,11 +49,6 @@ it('does not judge a new leader by a probe from before its election', () => {
   expect(runners({ c: 'cut off' }, { isLeaderNew: true })).toEqual([]);
 });
 
-it('counts on an older node only while that node leads', () => {
-  expect(runners({ c: 'older' })).toEqual([]);
-  expect(runners({ a: 'older', c: 'unfit' })).toEqual(['b']);
-});
-
 it('does not wait for a node that responds but reaches no one', () => {
   expect(runners({ a: 'blind', c: 'silent' })).toEqual(['b']);
 });

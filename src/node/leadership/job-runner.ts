@@ -35,8 +35,7 @@ export function runsJobs({ nodeId, isFit, leaderId, isLeaderNew, peers, voters }
   const rank = (id: string, fit: boolean): string => `${fit ? 0 : 1} ${id === leaderId ? 0 : 1} ${id}`;
   return !peers.some(({ id, health, fitness, role, conditions, roundTrips }) => {
     if (health !== NodeHealth.HEALTHY || role === NodeRole.LEARNER) return false;
-    // Nodes up to 0.5.0 run all jobs only while they lead.
-    const standsIn = fitness !== NodeFitness.UNSPECIFIED && mayStandIn(roundTrips.map((trip) => trip.nodeId));
+    const standsIn = mayStandIn(roundTrips.map((trip) => trip.nodeId));
     const fit = fitness !== NodeFitness.UNFIT && !conditions.some((one) => one.id === 'RECORD_DAMAGED');
     return (id === leaderId || standsIn) && rank(id, fit) < rank(nodeId, isFit);
   });

@@ -41,7 +41,7 @@ export type LeaderPlacementDependencies = {
   readonly nodeId: string;
   readonly version: string;
   readonly topology: () => Topology;
-  /** Undefined if the node does not respond, or runs 0.3.0 or older. */
+  /** Undefined if the node does not respond. */
   readonly candidacyOf: (nodeId: string) => Promise<Candidacy | undefined>;
   /** Returns whether this node no longer leads. `to`: undefined for any voter. */
   readonly transfer: (to: string | undefined, reason: TransferReason) => Promise<boolean>;

@@ -127,7 +127,7 @@ describe('a node is not to blame', () => {
     ).toBeUndefined();
   });
 
-  it('beside older nodes, which report no times', () => {
+  it('beside nodes that report no times yet', () => {
     const own = windowOf(times(12, { commit: 9_000 }));
     const others = times(2, { vitals: {}, sound: false, leads: false });
     expect(

@@ -110,7 +110,7 @@ export type Comparison = {
   /** The leading member. */
   readonly leaderId?: string | undefined;
   readonly isUnfit: boolean;
-  /** The other voters that have just responded. `vitals` is empty for a node that runs 0.5.0 or older. */
+  /** The other voters that have just responded. */
   readonly others: readonly { readonly vitals: Vitals; readonly leads: boolean; readonly sound: boolean }[];
   /** Including this node, and those that are down. */
   readonly voters: number;

@@ -1,5 +1,5 @@
 // A request costs several times as much as a message on an open stream, and a busy node sends signals to every other one twice
-// a second. Until a node has accepted the stream, it gets requests. Nodes up to 0.5.0 never accept it.
+// a second. Until a node has accepted the stream, it gets requests.
 import { once } from 'node:events';
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import type { ClientDuplexStream } from '@grpc/grpc-js';

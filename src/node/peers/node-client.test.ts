@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
-import type { AddressInfo, Server, Socket } from 'node:net';
+import type { AddressInfo, Server } from 'node:net';
 import { createServer as createTlsServer } from 'node:tls';
 import { pino } from 'pino';
 import { expect, it, onTestFinished, vi } from 'vitest';
@@ -33,13 +33,14 @@ const n2At = (address: string) => ({
   secret: 'secret',
   clusterId: 'c1',
   nodeId: 'n2',
+  sender: 'n1',
 });
 
-/** Starts a node that says who it is, and takes any piece. `older`: it knows no recipients, like 0.3.0. Returns its port. */
-async function startNode({ nodeId = 'n2', clusterId = 'c1', older = false } = {}): Promise<number> {
-  const cluster = { peerAccess: accessWith('secret'), ...(!older && { identity: { nodeId, clusterId } }) };
+/** Starts a node that says who it is, and takes any piece. `isUnnamed`: it ignores the recipient, like another program. Returns its port. */
+async function startNode({ nodeId = 'n2', clusterId = 'c1', isUnnamed = false } = {}): Promise<number> {
+  const cluster = { peerAccess: accessWith('secret'), ...(!isUnnamed && { identity: { nodeId, clusterId } }) };
   const base = { limits: new RequestLimits(defaultLimits, Date.now), cluster } as unknown as ServerContext;
-  const policy = older ? uncheckedNode : clusterNode;
+  const policy = isUnnamed ? uncheckedNode : clusterNode;
   const routes = [
     unary(getNode, 'read', policy, () => Promise.resolve({ node: { id: nodeId } })),
     unary(takePiece, 'long', policy, () => Promise.resolve({})),
@@ -72,29 +73,9 @@ const take = (calls: NodeClient, address: string) =>
 it.each([
   [{ nodeId: 'n1' }, 'A different node responded'],
   [{ clusterId: 'c2' }, 'A different node responded'],
-  [{ nodeId: 'n1', older: true }, 'n1 responded at this address'],
+  [{ isUnnamed: true }, 'could not verify'],
 ])('takes no response of %j for that of the recipient', async (other, reason) => {
   await expect(take(open().calls, `${host}:${await startNode(other)}`)).rejects.toThrow(reason);
-});
-
-it.each([true, false])('identifies a node anew on each connection (older: %s)', async (older) => {
-  let port = await startNode({ older });
-  const sockets: Socket[] = [];
-  const balancer = createServer((socket) => {
-    const node = connect(port, host);
-    socket.pipe(node).pipe(socket);
-    for (const end of [socket, node]) sockets.push(end.on('error', () => undefined));
-  });
-  const address = await listen(balancer);
-  const { calls } = open();
-  await take(calls, address);
-  port = await startNode({ nodeId: 'n1', older: true });
-  for (const socket of sockets) socket.destroy();
-  await eventually('the other node is recognised', async () => {
-    const outcome = await take(calls, address).then(() => 'taken', String);
-    expect(outcome).not.toBe('taken');
-    return outcome.includes('n1 responded at this address');
-  });
 });
 
 it('keeps other requests moving while the contents of files are held up', async () => {

@@ -16,7 +16,7 @@ import type { AddressBook } from '../../cluster/names/address-book.js';
 import { decodeBinary, encodeBinary } from '../../platform/protobuf/binary.js';
 import { nodeWindow } from '../../rpc/limits/receive-windows.js';
 import type { NodeIdentity } from '../../rpc/node-view.js';
-import { hostOf, isLoopback } from '../../transport/network/bind-address.js';
+import { hostOf } from '../../transport/network/bind-address.js';
 import { throughBook } from './book-resolver.js';
 import { mutualTlsCredentials } from '../../transport/peer-channel/mutual-tls.js';
 import type { NodeCertificate } from '../../transport/peer-channel/mutual-tls.js';
@@ -45,7 +45,7 @@ export type NodeAddress = NodeIdentity & {
   readonly raftHost: string;
   /** Whether the port shows the certificate of the Raft port. Otherwise it is like this node's gRPC port. */
   readonly raftTls?: boolean;
-  /** The source of the key for TLS without certificates. Never sent. Undefined for nodes up to 0.3.0. */
+  /** The source of the key for TLS without certificates. Never sent. Undefined with `key`, and to ask a node up to 0.3.0 for its version. */
   readonly pskSecret?: string | undefined;
   /** The secret that all nodes share. */
   readonly secret: string;
@@ -71,8 +71,6 @@ type Connection = {
   bulk?: Connection;
   /** When it was last seen connected, or was created. */
   lastReady: number;
-  /** Set while the connection lasts on which `GetNode` has returned the expected id. `named`: its responses name it. */
-  verified?: { readonly named: boolean } | undefined;
 };
 
 /** `named`: the response names the expected node as its sender. */
@@ -104,13 +102,6 @@ export class NodeClient {
     private readonly now = () => performance.now(),
   ) {}
 
-  /** Whether nobody else can read or change calls to the node: they use TLS, or don't leave this machine. */
-  isPrivate(node: NodeAddress): boolean {
-    if (this.authorities.own || node.pskSecret !== undefined || this.authorityOf(node)) return true;
-    const host = hostOf(node.address);
-    return host === 'localhost' || isLoopback(host);
-  }
-
   /** Replaces these authorities. */
   trust(authorities: Authorities): void {
     this.authorities = { ...this.authorities, ...authorities };
@@ -132,7 +123,7 @@ export class NodeClient {
     return this.duplex(commit, node);
   }
 
-  /** Only for methods that 0.3.0 lacks or that prove who answers: later nodes refuse a call for another node. */
+  /** A node refuses a stream that is meant for another one. */
   duplex(method: DescMethod, node: NodeAddress): ClientDuplexStream<Buffer, Buffer> {
     return this.connection(node).client.makeBidiStreamRequest(
       pathOf(method),
@@ -162,17 +153,6 @@ export class NodeClient {
    * errors of grpc-js, among others.
    */
   async ask(method: DescMethod, node: NodeAddress, request: Buffer, time: number): Promise<Buffer> {
-    const connection = this.connection(node);
-    if (!connection.verified) await this.identify(node, true, time);
-    const { verified } = connection;
-    const { bytes, named } = await this.send(connection, method, node, request, time);
-    // Nodes up to 0.3.0 ignore the recipient and do not name themselves, so only the connection tells who has answered.
-    if (named || (verified?.named === false && verified === connection.verified)) return bytes;
-    throw new Error(`could not verify that the response from ${node.address} came from ${node.nodeId}`);
-  }
-
-  /** Like `ask` without the probe before it, which needs the current secrets. Only for methods that 0.3.0 lacks. */
-  async askNamed(method: DescMethod, node: NodeAddress, request: Buffer, time: number): Promise<Buffer> {
     const { bytes, named } = await this.send(this.connection(node), method, node, request, time);
     if (named) return bytes;
     throw new Error(`could not verify that the response from ${node.address} came from ${node.nodeId}`);
@@ -193,23 +173,11 @@ export class NodeClient {
   }
 
   private async identify(node: NodeAddress, probe: boolean, time: number): Promise<GetNodeResponse> {
-    const connection = this.connection(node);
     const request = encodeBinary(GetNodeRequestSchema, { probe });
-    const { bytes, named } = await this.send(connection, getNode, node, request, time);
+    const { bytes } = await this.send(this.connection(node), getNode, node, request, time);
     const response = decodeBinary(GetNodeResponseSchema, bytes);
-    if (response.node?.id !== node.nodeId) {
-      connection.verified = undefined;
+    if (response.node?.id !== node.nodeId)
       throw new Error(`${response.node?.id ?? 'another program'} responded at this address`);
-    }
-    const channel = connection.client.getChannel();
-    if (!connection.verified && channel.getConnectivityState(false) === connectivityState.READY) {
-      connection.verified = { named };
-      channel.watchConnectivityState(
-        connectivityState.READY,
-        Infinity,
-        () => (connection.verified = undefined),
-      );
-    }
     return response;
   }
 
@@ -247,7 +215,7 @@ export class NodeClient {
     metadata.set(peerHeaders.cluster, clusterId);
     metadata.set(peerHeaders.node, nodeId);
     if (sender !== undefined) metadata.set(peerHeaders.sender, sender);
-    if (processToken !== undefined && this.isPrivate(node))
+    if (processToken !== undefined)
       metadata.set(peerHeaders.processToken, processToken);
     return metadata;
   }

@@ -46,11 +46,11 @@ export const nodeRecordSchema = z.object({
   site: z.string().optional(),
   /** An address that cannot be read must not cost the node its links. */
   zone: zoneRecordSchema.optional().catch(undefined),
-  /** The newest schema that the node's program knows. Programs that know only schema 1 announce none. */
+  /** The newest schema that the node's program knows. Records of 0.1.0 may lack it. */
   schema: z.int().min(1).default(1),
   /**
-   * A held node must not announce an older `schema` instead. After a downgrade, 0.4.0 would take that record for its own
-   * and leave it in place, so nothing would show that the node can no longer read the new schema.
+   * A held node must not announce an older `schema` instead. `upgrade finalize` could not tell it from a node
+   * that has gone back to the previous release.
    */
   hold: holdSchema.optional(),
 });

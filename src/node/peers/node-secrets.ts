@@ -8,9 +8,10 @@ import type { TxnOperation } from '../../cluster/etcd-client/txn-operations.js';
 import type { SecretPair } from '../../rpc/node-view.js';
 
 export const secretPrefix = 's/';
-// These keys are separate from those of the store. Nodes up to 0.3.0 read the first two, once.
+export const secretKey = 's/nodes';
+// These keys are separate from those of the store.
 const keys = {
-  secret: 's/nodes',
+  secret: secretKey,
   commitSecret: 's/commits',
   rotation: 's/rotation',
   requested: 's/requested',

@@ -46,8 +46,8 @@ async function start(managed: boolean) {
   const accepted = ['old', 'new'].map((secret) => ({ secret, commitSecret: `${secret} key` }));
   const retired: typeof accepted = [];
   const directory = new Map([['b', { server: '', web: '', schema: 6, key: b.key }]]);
-  const schema = { needsToken: false };
-  const accepts = ({ processToken }: TokenBearer) => !schema.needsToken || processToken === 'in memory';
+  const token = { current: 'in memory' };
+  const accepts = ({ processToken }: TokenBearer) => processToken === token.current;
   const peerAccess = new PeerAccess({
     managed,
     // The caller's first message arrives while etcd is asked.
@@ -93,12 +93,13 @@ async function start(managed: boolean) {
       key: a.key,
       secret: 'old',
       pskSecret: 'old key',
+      processToken: 'in memory',
     };
     return { client, node: { ...node, ...changes } };
   };
   const witness = async (changes?: Partial<NodeAddress>) => {
     const { client, node } = call(changes);
-    const response = await client.askNamed(NodeService.method.witness, node, Buffer.alloc(0), 30_000);
+    const response = await client.ask(NodeService.method.witness, node, Buffer.alloc(0), 30_000);
     return decodeBinary(WitnessResponseSchema, response).testimony;
   };
   const open = async (...options: Parameters<typeof call>) => {
@@ -111,7 +112,7 @@ async function start(managed: boolean) {
     await ping();
     return ping;
   };
-  return { b, members, accepted, retired, schema, peerAccess, open, witness };
+  return { b, members, accepted, retired, token, peerAccess, open, witness };
 }
 
 describe.each([true, false])('managed: %s', (managed) => {
@@ -145,14 +146,15 @@ it('lets a retired secret hear a witness, but believes nothing that it says', as
   await expect(witness({ secret: 'guessed' })).rejects.toThrow(refused);
 });
 
-it('ends the streams without a process token when the schema rises', async () => {
-  const { schema, peerAccess, open } = await start(false);
-  const [without, running] = [await open(), await open({ processToken: 'in memory' })];
-  schema.needsToken = true;
+it('needs the process token, and ends the streams of an earlier process', async () => {
+  const { token, peerAccess, open } = await start(false);
+  const earlier = await open();
+  token.current = 'restarted';
+  const running = await open({ processToken: 'restarted' });
   peerAccess.recheck();
-  await expect(without()).rejects.toThrow('CANCELLED');
+  await expect(earlier()).rejects.toThrow('CANCELLED');
   await running();
-  await expect(open()).rejects.toThrow(refused);
+  await expect(open({ processToken: undefined })).rejects.toThrow(refused);
 });
 
 it("needs the member's own key and the cluster's authority, beside the secret", async () => {

@@ -73,8 +73,7 @@ export class PeerAccess implements PeerGate {
 
   private isMember({ sender, peerKey }: PeerCaller): boolean {
     const { managed, members, directory } = this.dependencies;
-    if (sender === undefined) return !managed;
-    if (!members().some(({ name }) => name === sender)) return false;
+    if (sender === undefined || !members().some(({ name }) => name === sender)) return false;
     // Every former member has the authority's key, so a name in a certificate proves too little.
     return !managed || (peerKey !== undefined && peerKey === directory.get(sender)?.key);
   }

@@ -26,3 +26,8 @@ export function peerEndpoints(
     ...(address === server && !raftTls ? [] : [{ address: server, raftTls: false, pskSecret }]),
   ];
 }
+
+/** False for the record that a node up to 0.3.0 has left. Its port may be plain text, which must not carry the nodes' secrets. */
+export function hasPrivatePort(record: NodeRecord | undefined): record is NodeRecord {
+  return record?.psk === true || record?.key !== undefined;
+}

@@ -14,7 +14,7 @@ import type { ServiceClock } from '../clock/service-clock.js';
 import { hostOf } from '../../transport/network/bind-address.js';
 import type { NodeAddress, NodeClient } from './node-client.js';
 import type { NodeDirectory } from './node-directory.js';
-import { peerEndpoints } from './peer-endpoints.js';
+import { hasPrivatePort, peerEndpoints } from './peer-endpoints.js';
 import type { PeerEndpoint } from './peer-endpoints.js';
 import { RoundTripWindow } from './round-trip-window.js';
 
@@ -214,11 +214,7 @@ export class PeerMonitor {
         };
         if (begin > (state.stopTime ?? Infinity)) state.stopTime = undefined;
         this.dependencies.onSettings?.(node.nodeId, settings);
-        // Older versions do not tell their time.
-        if (!other) {
-          void this.timeOlder(state, node);
-          return await this.probeRaft(member, signal);
-        }
+        if (!other) return undefined;
         state.roundTrip.add(begin, middle + error);
         const service = other.serviceTime === undefined ? undefined : other.serviceTime - middle;
         return { wall: other.wallTime - middle, service, confirmed: other.confirmed, error };
@@ -231,16 +227,6 @@ export class PeerMonitor {
     const sample = await this.probeRaft(member, signal);
     this.noteBroken(state, sample && failure);
     return sample;
-  }
-
-  /** Nodes up to 0.3.0 wait for their member in a probe, but respond at once to an empty `ShareLive`. Never throws. */
-  private async timeOlder({ roundTrip }: PeerState, node: NodeAddress): Promise<void> {
-    const { calls, clock } = this.dependencies;
-    const begin = clock.machine.monotonic();
-    await calls.ask(NodeService.method.shareLive, node, Buffer.alloc(0), maxRoundTrip).then(
-      () => roundTrip.add(begin, clock.machine.monotonic()),
-      () => undefined,
-    );
   }
 
   /** etcd dates its responses, so clocks can be compared wherever Raft works. */
@@ -281,7 +267,7 @@ export class PeerMonitor {
     const { directory, identity } = this.dependencies;
     const { secret, processToken } = directory;
     const record = directory.get(nodeId);
-    if (!record || secret === undefined) return [];
+    if (!hasPrivatePort(record) || secret === undefined) return [];
     const { clusterId, nodeId: sender } = identity();
     const raftHost = hostOf(address);
     const { endpoint: last } = this.stateOf(nodeId);

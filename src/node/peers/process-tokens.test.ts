@@ -1,9 +1,8 @@
 import { expect, it, vi } from 'vitest';
 import { MemoryEtcd } from '../../../test/testkit/cluster/memory-etcd.js';
-import { tables } from '../../chat/tables/tables.js';
 import type { EtcdClient } from '../../cluster/etcd-client/etcd-client.js';
 import { NodeDirectory } from './node-directory.js';
-import { ProcessTokens, schemaKey } from './process-tokens.js';
+import { ProcessTokens } from './process-tokens.js';
 
 const addresses = { server: 'b:1', web: 'http://b:2' };
 const bearer = (processToken?: string, sender = 'b') => ({ sender, processToken });
@@ -14,32 +13,16 @@ function cluster() {
     const directory = new NodeDirectory(etcd as unknown as EtcdClient);
     return { directory, tokens: new ProcessTokens(etcd, directory) };
   };
-  const setSchema = async (version: number) => {
-    const value = { key: schemaKey, value: tables.schema.encode({ version }) };
-    await etcd.txn({ success: [{ request: { case: 'requestPut', value } }] });
-  };
-  return { etcd, start, setSchema };
+  return { etcd, start };
 }
 
-it('needs no token only while the schema is known to be older than 7', async () => {
-  const { start, setSchema } = cluster();
-  const { tokens } = start();
-  await setSchema(6);
-  expect(await tokens.verify(bearer())).toBe(false);
-  await tokens.refresh();
-  expect(await tokens.verify(bearer())).toBe(true);
-  await setSchema(7);
-  await tokens.refresh();
-  expect(await tokens.verify(bearer())).toBe(false);
-});
-
 it('accepts a node as soon as it has announced its token, and nothing that etcd stores', async () => {
-  const { etcd, start, setSchema } = cluster();
-  await setSchema(7);
+  const { etcd, start } = cluster();
   const [{ tokens, directory }, { directory: first }, { directory: second }] = [start(), start(), start()];
   await first.announce('b', addresses);
-  await tokens.refresh();
+  await directory.refresh();
   expect(tokens.accepts(bearer(first.processToken))).toBe(true);
+  expect(await tokens.verify(bearer())).toBe(false);
   expect(await tokens.verify(bearer(first.processToken, 'c'))).toBe(false);
   expect(await tokens.verify(bearer(directory.get('b')?.tokenHash))).toBe(false);
   expect(await tokens.verify(bearer(second.processToken))).toBe(false);
@@ -48,16 +31,14 @@ it('accepts a node as soon as it has announced its token, and nothing that etcd 
   const request = bearer(second.processToken);
   expect(await tokens.verify(request)).toBe(true);
   expect(tokens.accepts(request)).toBe(true);
-  await tokens.refresh();
+  await directory.refresh();
   expect(await tokens.verify(bearer(first.processToken))).toBe(false);
   expect(etcd.contents).not.toContain(second.processToken);
 });
 
 it('raises a condition while etcd refuses the announcement', async () => {
-  const { etcd, start, setSchema } = cluster();
-  await setSchema(7);
+  const { etcd, start } = cluster();
   const { tokens, directory } = start();
-  await tokens.refresh();
   vi.spyOn(etcd, 'txn').mockRejectedValueOnce(new Error('database space exceeded'));
   await expect(directory.announce('b', addresses)).rejects.toThrow('space');
   expect(tokens.conditionsOf('b')).toMatchObject([{ id: 'NODE_UNANNOUNCED' }]);

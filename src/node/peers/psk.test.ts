@@ -17,7 +17,7 @@ import type { ServerContext } from '../../rpc/request-context.js';
 import { RequestLog } from '../../rpc/request-log.js';
 import { duplex } from '../../rpc/route.js';
 import { NodeClient } from './node-client.js';
-import { peerEndpoints } from './peer-endpoints.js';
+import { hasPrivatePort } from './peer-endpoints.js';
 import { connectWithPsk } from '../../transport/peer-channel/psk-credentials.js';
 
 type SecretSource = () => string | undefined;
@@ -79,19 +79,16 @@ async function echo(port: number, { psk = true, secret = key } = {}, ca?: Buffer
   return String(await once(stream.end(Buffer.from(text)), 'data'));
 }
 
-it.each([true, false])('a relay reads the text only if the node is older (key accepted: %s)', async (psk) => {
+it.each([true, false])('a relay reads the text only without the key (key accepted: %s)', async (psk) => {
   const { port, seen } = await startRelay(await startNode());
   expect(await echo(port, { psk })).toBe(text);
   expect([text, key].map((part) => Buffer.concat(seen).includes(part))).toEqual([!psk, false]);
 });
 
-it('counts the link to another machine as private only if that node has announced the key', () => {
-  const calls = new NodeClient({});
-  const older = { server: 'chat.example:8888', web: '', schema: 5 };
-  const privacy = [older, { ...older, psk: true }].flatMap((record) =>
-    peerEndpoints('beta.example', record, key).map((endpoint) => calls.isPrivate({ ...node, ...endpoint })),
-  );
-  expect(privacy).toEqual([false, false, true, true]);
+it('counts the port of another node as private only if that node has announced a key', () => {
+  const plain = { server: 'chat.example:8888', web: '', schema: 5 };
+  const records = [plain, { ...plain, psk: true }, { ...plain, key: 'fingerprint' }];
+  expect(records.map(hasPrivatePort)).toEqual([false, true, true]);
 });
 
 it('refuses a wrong key, without falling back to plain text', async () => {

@@ -24,6 +24,6 @@ export async function searchRemoteIndexes(
     if (found.behind.length > 0) throw new Error('its search index is also still being built');
     return found;
   };
-  // Some may be down, or older than this version.
+  // Some may be down.
   return Promise.any(nodes.map(ask)).catch(() => undefined);
 }

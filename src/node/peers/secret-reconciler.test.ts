@@ -7,13 +7,9 @@ import { SecretReconciler, stepTime } from './secret-reconciler.js';
 async function open() {
   const etcd = new MemoryEtcd();
   const secrets = new NodeSecrets(etcd);
-  const world = { members: ['a', 'b', 'c'].map((name) => ({ id: name, name })), older: '', time: 0 };
+  const world = { members: ['a', 'b', 'c'].map((name) => ({ id: name, name })), time: 0 };
   const reconciler = new SecretReconciler({
     secrets,
-    directory: {
-      get: (name) => ({ server: '', web: '', schema: 5, ...(name !== world.older && { psk: true }) }),
-      refresh: () => Promise.resolve(),
-    },
     listMembers: () => Promise.resolve(world.members),
     elapsed: () => world.time,
     logger: pino({ level: 'silent' }),
@@ -52,15 +48,6 @@ it('gives the nodes time for a step, and rotates again if a member leaves meanwh
   expect([known.length, secrets.current?.secret]).toEqual([4, first[0]]);
   world.members.pop();
   expectReplaced(known, await run(20));
-});
-
-it('waits until no member runs 0.3.0', async () => {
-  const { world, run, first } = await open();
-  world.older = 'a';
-  world.members.pop();
-  expect(await run(10)).toEqual(first);
-  world.older = '';
-  expectReplaced(first, await run(10));
 });
 
 it('remembers the last 32 retired secrets', async () => {

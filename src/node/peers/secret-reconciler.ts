@@ -1,6 +1,5 @@
 import type { Logger } from 'pino';
 import type { ClusterMember } from '../../cluster/etcd-supervisor/membership.js';
-import type { NodeDirectory } from './node-directory.js';
 import { randomSecret } from './node-secrets.js';
 import type { NodeSecrets, StoredSecrets } from './node-secrets.js';
 
@@ -11,31 +10,27 @@ type Member = Pick<ClusterMember, 'id' | 'name'>;
 
 export type SecretReconcilerDependencies = {
   readonly secrets: NodeSecrets;
-  readonly directory: Pick<NodeDirectory, 'get' | 'refresh'>;
   readonly listMembers: () => Promise<readonly Member[]>;
   readonly elapsed: () => number;
-  readonly logger: Pick<Logger, 'info' | 'warn'>;
+  readonly logger: Pick<Logger, 'info'>;
 };
 
 /**
  * Replaces the nodes' secrets once a member that knew them is gone. New secrets are first accepted, then used, and then the
- * old ones are refused, so nodes that are one step apart understand each other. Every node reconciles, because the
- * leader's node may run an older version.
+ * old ones are refused, so nodes that are one step apart understand each other. Every node reconciles.
  */
 export class SecretReconciler {
   private seen = { revision: -1n, at: 0 };
-  private warned = false;
 
   constructor(private readonly dependencies: SecretReconcilerDependencies) {}
 
   /** Takes at most one step. The arguments may be out of date. Throws EtcdError or EngineError. */
   async reconcile(cached: StoredSecrets, cachedMembers: readonly Member[]): Promise<void> {
-    const { secrets, directory, listMembers, logger } = this.dependencies;
+    const { secrets, listMembers, logger } = this.dependencies;
     if (!this.stepFor(cached, cachedMembers)) return;
     // After this read, the member's own view is current.
     const stored = await secrets.read(false);
     const members = await listMembers();
-    await directory.refresh();
     const { holders, current, next, previous } = stored;
     const ids = members.map(({ id }) => id);
     const step = this.stepFor(stored, members);
@@ -60,28 +55,10 @@ export class SecretReconciler {
     if (revision !== this.seen.revision) this.seen = { revision, at: now };
     if (members.some(({ id }) => !holders.includes(id))) return 'record';
     if (next ?? previous) {
-      if (now - this.seen.at < stepTime || this.hasOlder(members)) return undefined;
+      if (now - this.seen.at < stepTime) return undefined;
       return next ? 'use' : 'retire';
     }
     const isDue = requestRevision > 0n || holders.length > members.length;
-    return isDue && !this.hasOlder(members) ? 'accept' : undefined;
-  }
-
-  /** Nodes up to 0.3.0, which announce neither `psk` nor `key`, read the secrets only at their start. */
-  private hasOlder(members: readonly Member[]): boolean {
-    const { directory, logger } = this.dependencies;
-    const older = members
-      .map(({ name }) => name)
-      .filter((name) => {
-        const record = directory.get(name);
-        return record && !record.psk && record.key === undefined;
-      });
-    if (older.length > 0 && !this.warned)
-      logger.warn(
-        {},
-        `a removed node still knows the nodes' secrets. Upgrade ${older.join(', ')} so that the secrets can be rotated.`,
-      );
-    this.warned = older.length > 0;
-    return older.length > 0;
+    return isDue ? 'accept' : undefined;
   }
 }

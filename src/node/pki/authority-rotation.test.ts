@@ -19,7 +19,7 @@ import { reissue } from './reissue.js';
 
 vi.setConfig({ testTimeout: 60_000 });
 
-/** Nodes named by letters, in rounds of a second. `older` runs 0.4.0, which records no key and begins nothing. */
+/** Nodes named by letters, in rounds of a second. `older` records no key and begins nothing. */
 async function setUp(names: string, older = '') {
   const path = await mkdtemp(join(tmpdir(), 'holdfast-pki-'));
   onTestFinished(() => rm(path, { recursive: true }));
@@ -205,12 +205,12 @@ describe('a rotation', () => {
     expect(await finish()).toBe(begun?.certificate);
   });
 
-  it('leaves out no node beside one of 0.4.0', async () => {
+  it('leaves out no node beside one that has not recorded its key', async () => {
     const { down, run, waitsFor, beginByHand } = await setUp('abcde', 'e');
     await beginByHand();
     down.add('e');
     expect(await run(30)).toMatchObject({ step: 'trust' });
-    expect(await waitsFor()).toContain('still run 0.4.0');
+    expect(await waitsFor()).toContain('has recorded its key');
   });
 });
 
@@ -288,7 +288,7 @@ describe('a rotation begins by itself', () => {
   it.each([
     ['abc', '', '', 'would briefly interrupt the workspace'],
     ['abcde', 'b', '', 'b is down, so restarting another node would leave the cluster without a majority'],
-    ['abcd', '', 'b', 'once all nodes run a version newer than 0.4.0'],
+    ['abcd', '', 'b', 'once every node has recorded its key'],
   ])(
     'not in %s without its last node, if "%s" is down and "%s" older',
     async (names, dead, older, reason) => {

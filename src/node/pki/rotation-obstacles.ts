@@ -33,7 +33,7 @@ export function findRestartObstacle(
     };
   return members.every(({ publicKey }) => publicKey !== undefined)
     ? undefined
-    : { reason: `${isDown} and would be unable to rejoin while some nodes still run 0.4.0`, remedy };
+    : { reason: `${isDown} and would be unable to rejoin until every node has recorded its key`, remedy };
 }
 
 /** Why no rotation may begin by itself now. It would revoke all tokens and unfinished joins. `dueFor`: in milliseconds. */
@@ -57,11 +57,11 @@ export function findStartObstacle(
         'the cluster has fewer than three nodes, so restarting one would briefly interrupt the workspace',
       remedy: `Add nodes to avoid that. Otherwise the rotation starts within ${smallClusterMinutes} minutes. To start it now, run ${byHand}.`,
     };
-  const older = census.members.filter(({ publicKey }) => publicKey === undefined).map(({ name }) => name);
-  if (older.length > 0)
+  const unrecorded = census.members.filter(({ publicKey }) => publicKey === undefined).map(({ name }) => name);
+  if (unrecorded.length > 0)
     return {
-      reason: 'it only starts automatically once all nodes run a version newer than 0.4.0',
-      remedy: `Upgrade ${older.join(', ')}, or run ${byHand}.`,
+      reason: 'it only starts automatically once every node has recorded its key',
+      remedy: `Start ${unrecorded.join(', ')}, or run ${byHand}.`,
     };
   if (freshToken === undefined) return undefined;
   return {

@@ -144,7 +144,7 @@ function abandoned(folder: string): EngineError {
 
 function explainStall(notice: RepairNotice | undefined): string {
   return notice?.learnerId === undefined
-    ? "no other node has started the repair (the other nodes must have a leader, run a version newer than 0.4.0, and be able to reach the damaged node's Raft port)"
+    ? "no other node has started the repair (the other nodes must have a leader, and be able to reach the damaged node's Raft port)"
     : 'the other nodes disagree about who the members are, so one of them may be cut off';
 }
 

@@ -65,7 +65,6 @@ it.each<[string, Nodes, string]>([
     { a: starts(1, 1), b: starts(1, 1), c: starts(1, 1), d: waits(1, 3), e: waits(1, 2) },
     'd',
   ],
-  ['all beside an older version', { a: runs, b: runs, c: runs, d: waits(1, 1), e: 'unsupported' }, 'd'],
 ])('starts %s', async (_, nodes, expected) => {
   let started = '';
   for (const [id, reply] of Object.entries(nodes))

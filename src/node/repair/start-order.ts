@@ -29,15 +29,12 @@ export class StartOrder {
   /** `unknown`: the node is still checking its files, or its member runs although the node doesn't testify. */
   private readonly others = new Map<string, Testimony | 'unknown'>();
   private readonly lastReplies = new Map<string, Reply>();
-  /** A node on 0.4.0 or older cannot say that it leads. */
-  private hasOlderNode = false;
 
   constructor(private readonly dependencies: StartOrderDependencies) {}
 
   hear(nodeId: string, reply: Reply): void {
     this.lastReplies.set(nodeId, reply);
-    if (reply === 'unsupported') this.hasOlderNode = true;
-    else if (reply === undefined) this.others.delete(nodeId);
+    if (reply === undefined) this.others.delete(nodeId);
     else if (reply !== 'late') this.others.set(nodeId, reply === 'preparing' ? 'unknown' : reply);
   }
 
@@ -83,7 +80,7 @@ export class StartOrder {
 
   private get isSettled(): boolean {
     const others = [...this.others.values()];
-    return this.hasOlderNode || others.some((one) => one !== 'unknown' && one.standing === standings.leads);
+    return others.some((one) => one !== 'unknown' && one.standing === standings.leads);
   }
 
   private get mustWait(): boolean {

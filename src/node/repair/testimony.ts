@@ -40,8 +40,8 @@ const testimonySchema = z.object({
 /** What one node tells another about both of them. */
 export type Testimony = z.infer<typeof testimonySchema>;
 
-/** `preparing`: the node is still checking its files. `unsupported`: it runs 0.4.0 or older. */
-export type Reply = Testimony | 'preparing' | 'late' | 'unsupported' | undefined;
+/** `preparing`: the node is still checking its files. */
+export type Reply = Testimony | 'preparing' | 'late' | undefined;
 
 export function parseTestimony(text: string): Testimony | undefined {
   try {

@@ -50,14 +50,14 @@ it('a starting node reaches an old copy with a retired secret, but neither trust
   const progress = { memberId: 'a', starts: 9, startId: 'later', index: 1_000 };
   const accusation = { progress, startIndex: 5, standing: standings.leads, spans: [], seen: progress };
   const accepted: NodeAddress[] = [];
-  const askNamed: NodeClient['askNamed'] = async (_, node) => {
+  const ask: NodeClient['ask'] = async (_, node) => {
     if (node.secret !== 'old') throw new Error('refused');
     accepted.push(node);
     return Promise.resolve(encodeBinary(WitnessResponseSchema, { testimony: JSON.stringify(accusation) }));
   };
   const condemn = vi.fn(() => Promise.resolve());
   const witnesses = new Witnesses({
-    ...{ nodeFolder, condemn, logger: pino({ level: 'silent' }), calls: { askNamed } },
+    ...{ nodeFolder, condemn, logger: pino({ level: 'silent' }), calls: { ask } },
     ...{ contacts: () => undefined, member: () => undefined, jobObserver: undefined },
     addresses: () => [{ nodeId: 'b', secret: 'new', pskSecret: 'new key', processToken: 't' } as NodeAddress],
     memberRuns: () => Promise.resolve(true),
@@ -80,12 +80,12 @@ it('a starting node says where its log ends, and waits for a node that is still 
   const contacts = { clusterId: 'c', members, records: {}, secrets: [] };
   await writeWitnessRecord(nodeFolder, { spans: [], seen: {}, contacts });
   const told: unknown[] = [];
-  const askNamed: NodeClient['askNamed'] = async () => {
+  const ask: NodeClient['ask'] = async () => {
     told.push(JSON.parse(witnesses.testify('b')));
     return Promise.resolve(encodeBinary(WitnessResponseSchema, { preparing: told.length <= 4 }));
   };
   const witnesses = new Witnesses({
-    ...{ nodeFolder, condemn: vi.fn(), logger: pino({ level: 'silent' }), calls: { askNamed } },
+    ...{ nodeFolder, condemn: vi.fn(), logger: pino({ level: 'silent' }), calls: { ask } },
     ...{ contacts: () => undefined, member: () => undefined, jobObserver: undefined },
     addresses: () => ['b', 'c'].map((nodeId) => ({ nodeId, sender: 'a' }) as NodeAddress),
     memberRuns: () => Promise.resolve(false),
@@ -102,13 +102,13 @@ it('leaves an exchange to a node with a lower id, for as long as that one asks',
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
   onTestFinished(() => void vi.useRealTimers());
   const asked: string[] = [];
-  const askNamed: NodeClient['askNamed'] = async (_, { nodeId }) => {
+  const ask: NodeClient['ask'] = async (_, { nodeId }) => {
     asked.push(nodeId);
     return Promise.resolve(Buffer.alloc(0));
   };
   const witnesses = new Witnesses({
     ...{ nodeFolder: await temporaryFolder(), condemn: vi.fn(), logger: pino({ level: 'silent' }) },
-    ...{ calls: { askNamed }, contacts: () => undefined, jobObserver: undefined },
+    ...{ calls: { ask }, contacts: () => undefined, jobObserver: undefined },
     addresses: () => ['a', 'c'].map((nodeId) => ({ nodeId, sender: 'b' }) as NodeAddress),
     memberRuns: () => Promise.resolve(true),
     member: () => ({ memberId: 'b', hasLeader: true, appliedIndex: 0, term: 1 }) as MemberStatus,

@@ -40,7 +40,7 @@ const attempts = 3;
 
 export type WitnessesDependencies = {
   readonly nodeFolder: string;
-  readonly calls: Pick<NodeClient, 'askNamed'>;
+  readonly calls: Pick<NodeClient, 'ask'>;
   readonly addresses: () => Iterable<NodeAddress>;
   /** Whether the node's member responds on its Raft port. */
   readonly memberRuns: (nodeId: string) => Promise<boolean>;
@@ -159,8 +159,7 @@ export class Witnesses {
     const current = responses
       .filter((other) => typeof other === 'object')
       .filter(({ standing }) => standing >= standings.follows);
-    if (current.length > 0) return current.some(({ spans }) => spansConflict(formerSpans, spans));
-    return responses.includes('unsupported') ? false : undefined;
+    return current.length > 0 ? current.some(({ spans }) => spansConflict(formerSpans, spans)) : undefined;
   }
 
   /**
@@ -313,12 +312,11 @@ export class Witnesses {
     const request = encodeBinary(WitnessRequestSchema, { testimony: JSON.stringify(own) });
     try {
       const { calls } = this.dependencies;
-      const response = await calls.askNamed(NodeService.method.witness, node, request, timeout);
+      const response = await calls.ask(NodeService.method.witness, node, request, timeout);
       const { testimony, preparing } = decodeBinary(WitnessResponseSchema, response);
       return preparing ? 'preparing' : parseTestimony(testimony);
     } catch (error) {
       const { code } = error as Partial<ServiceError>;
-      if (code === status.UNIMPLEMENTED) return 'unsupported';
       return code === status.DEADLINE_EXCEEDED ? 'late' : undefined;
     }
   }

@@ -9,20 +9,13 @@ const deadline = 3_000;
 const pollInterval = 250;
 /** Milliseconds. A rotation has two pauses, and may have to wait for an earlier one. */
 const timeout = 8 * stepTime;
-/** Programs with an older schema, those up to 0.4.0, read the store's secrets once and cache them. */
-const firstSchemaWithoutCache = 7;
 
 /** The cluster's part in `admin rotate-secrets`. */
 export class ClusterSecrets {
   constructor(
     private readonly client: Pick<EtcdClient, 'txn'>,
-    private readonly directory: Pick<NodeDirectory, 'get' | 'secrets'>,
+    private readonly directory: Pick<NodeDirectory, 'secrets'>,
   ) {}
-
-  /** Whether the node goes on using a replaced secret of the store until it is restarted. */
-  isOlder(nodeId: string): boolean {
-    return (this.directory.get(nodeId)?.schema ?? Infinity) < firstSchemaWithoutCache;
-  }
 
   /** Has the nodes replace the secrets of their requests. Returns false if the old ones are not refused in time. */
   async rotate(signal: AbortSignal | undefined): Promise<boolean> {

@@ -86,7 +86,7 @@ export interface Cluster extends NodeView {
   /** Undefined for a single server. */
   readonly peerAccess?: PeerAccess;
   /** Undefined for a single server. */
-  readonly secrets?: Pick<ClusterSecrets, 'isOlder' | 'rotate'>;
+  readonly secrets?: Pick<ClusterSecrets, 'rotate'>;
   /** Undefined for a single server. */
   readonly ownCopy?: Pick<OwnCopy, 'logEnd'>;
   /** Undefined for a single server. */

@@ -35,7 +35,7 @@ export class SettingsComparison {
     return this.cached.own;
   }
 
-  /** Takes what another node has sent. Nodes up to 0.3.0 send nothing. */
+  /** Takes what another node has sent. It sends nothing until it knows the secret. */
   note(nodeId: string, theirs: SettingDigests | undefined): void {
     const { own } = this;
     if (!theirs) this.others.delete(nodeId);

@@ -3,7 +3,7 @@ import type { LogPosition } from '../../storage/etcd-files/raft-log.js';
 /** How far a member's copy of the data goes. */
 export type CopyPosition = {
   readonly revision: number;
-  /** The end of its Raft log. Nodes that have a leader, nodes up to 0.3.0 and some damaged folders do not tell it. */
+  /** The end of its Raft log. Nodes that have a leader and some damaged folders do not tell it. */
   readonly log?: LogPosition;
   /** Milliseconds since 1970. */
   readonly lastWriteTime?: number;

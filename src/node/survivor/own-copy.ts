@@ -78,9 +78,8 @@ export class OwnCopy {
 
   private async read(): Promise<void> {
     if (this.database) return;
-    const keys = new ClusterKeys();
-    const files = await (await load()).readMemberFiles(this.dataFolder, keys, this.job.signal);
-    const cluster = storedCluster(files, (prefix) => keys.withPrefix(prefix), this.dependencies.peers());
+    const { nodeFolder, peers } = this.dependencies;
+    const { files, cluster } = await readOwnCluster(nodeFolder, peers(), this.job.signal);
     if (this.job.closed) return;
     this.database = { revision: files.revision, sizeBytes: files.sizeBytes };
     if (cluster.secrets) this.dependencies.onRead(cluster);
@@ -89,6 +88,17 @@ export class OwnCopy {
   private report(err: unknown): void {
     this.dependencies.logger.debug({ err }, "etcd's files cannot be read now");
   }
+}
+
+/** Reads the member's whole database. Throws like `readMemberFiles`. */
+export async function readOwnCluster(
+  nodeFolder: string,
+  peers: Peers,
+  signal: AbortSignal,
+): Promise<{ files: MemberFiles; cluster: StoredCluster; keys: ClusterKeys }> {
+  const keys = new ClusterKeys();
+  const files = await (await load()).readMemberFiles(join(nodeFolder, etcdFolder), keys, signal);
+  return { files, keys, cluster: storedCluster(files, (prefix) => keys.withPrefix(prefix), peers) };
 }
 
 class ClusterKeys implements KeySink {

@@ -13,7 +13,7 @@ import type { PeerTransport } from '../../cluster/etcd-supervisor/peer-client.js
 import { parseAddress } from '../../cluster/etcd-supervisor/peers.js';
 import { hostOf } from '../../transport/network/bind-address.js';
 import type { NodeAddress, NodeClient } from '../peers/node-client.js';
-import { peerEndpoints } from '../peers/peer-endpoints.js';
+import { hasPrivatePort, peerEndpoints } from '../peers/peer-endpoints.js';
 import type { CopyPosition } from './copy-position.js';
 import type { StoredCluster } from './stored-cluster.js';
 
@@ -78,7 +78,7 @@ export class Survey {
   private async find({ name: nodeId, address }: Member): Promise<NodeAddress | undefined> {
     const { clusterId, records, secrets } = this.cluster;
     const record = records.get(nodeId);
-    if (!record || !secrets) return undefined;
+    if (!hasPrivatePort(record) || !secrets) return undefined;
     const raftHost = hostOf(address);
     // The other node may be at another step of a rotation.
     const pairs = [secrets.current, secrets.next, secrets.previous].filter((pair) => pair !== undefined);

@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { raiseSchema, readSchema } from '../../chat/store-access/schema.js';
+import { oldestServedSchema, raiseSchema, readSchema } from '../../chat/store-access/schema.js';
 import type { Store } from '../../storage/kv/store.js';
 import { StartError } from '../../process/start-error.js';
 
@@ -8,7 +8,7 @@ const patience = 20_000;
 const interval = 250;
 
 /**
- * Waits until an empty store supports `schema`. A single server raises its schema itself; in a cluster, the
+ * Waits until an empty store has a served schema that supports `schema`. A single server raises its schema itself; in a cluster, the
  * nodes raise it to the newest that all of them know. Throws StartError.
  */
 export async function awaitSchema(
@@ -24,10 +24,10 @@ export async function awaitSchema(
   for (;;) {
     signal.throwIfAborted();
     const current = await readSchema(store);
-    if (schema <= current) return;
+    if (Math.max(schema, oldestServedSchema) <= current) return;
     if (performance.now() > until) {
       throw new StartError(
-        `the file uses schema ${schema}, but the cluster only supports up to ${current}. Upgrade every node to this version first.`,
+        `the file needs schema ${Math.max(schema, oldestServedSchema)}, but the cluster only supports up to ${current}. Upgrade every node to this version first.`,
       );
     }
     await delay(interval);

@@ -174,7 +174,7 @@ async function sendPush(
   alert: OutageAlert,
 ): Promise<SendResult> {
   const { tag, seq, title, paragraphs, isOver } = alert;
-  // Workers of 0.4 show `sender` above `text`. Newer ones do the same for a kind of notice that they don't know.
+  // A worker shows `sender` above `text` for a kind of notice that it doesn't know.
   const payload: PushPayload = {
     ...{ id: tag, seq, notice: { kind: 'outage', count: 1 } },
     ...{ sender: title, text: paragraphs.join(' ').slice(0, maxPushText) },

@@ -1,11 +1,8 @@
 // The server's list of conditions, under the check names, codes and levels that `doctor` has released.
 import { NodeHealth, NodeRole } from '../../api/holdfast/v1/cluster_pb.js';
 import type { GetStatusResponse } from '../../api/holdfast/v1/cluster_pb.js';
-import { Conditions, decodeCondition } from '../../node/conditions/conditions.js';
+import { decodeCondition } from '../../node/conditions/conditions.js';
 import type { Condition } from '../../node/conditions/conditions.js';
-import { nodeConditions } from '../../node/conditions/node-conditions.js';
-import { isUnderRepair } from '../../node/repair/repair-conditions.js';
-import { clusterConditions } from '../../node/status/cluster-conditions.js';
 import type { CheckContext } from './check-context.js';
 import { failure, isProblem, warning } from './finding.js';
 import type { Finding } from './finding.js';
@@ -48,13 +45,13 @@ const idsByCheck: Readonly<Record<string, readonly string[]>> = {
 export async function withConditions(
   check: string,
   probed: readonly Finding[],
-  { status, config }: Pick<CheckContext, 'status' | 'config'>,
+  { status }: Pick<CheckContext, 'status'>,
 ): Promise<Finding[]> {
   const known = await status;
   if (known instanceof Unavailable) return [...probed];
   const keyOf = ({ code, nodeId = known.nodeId }: Finding): string => `${code} ${nodeId}`;
   const found = new Set(probed.filter(isProblem).map(keyOf));
-  const listed = listOf(known, config.cluster !== undefined)
+  const listed = known.conditions.map((one) => decodeCondition(one.nodeId, one))
     .filter(({ id }) => checkOf(id) === check)
     .map((condition) => (condition.id === 'NODE_DOWN' ? nodeDown(condition, known) : findingOf(condition)))
     .filter((finding) => !found.has(keyOf(finding)));
@@ -87,31 +84,4 @@ function nodeDown({ nodeId, message, remedy }: Condition, status: GetStatusRespo
     nodeId,
     topic,
   };
-}
-
-function listOf(status: GetStatusResponse, isCluster: boolean): Condition[] {
-  if (status.conditions.length > 0) return status.conditions.map((one) => decodeCondition(one.nodeId, one));
-  // Version 0.4.0 sends no list, and keeps running after an upgrade until it is restarted.
-  const unheard = (): void => undefined;
-  return new Conditions({ info: unheard, warn: unheard, error: unheard }, () => derive(status, isCluster))
-    .all;
-}
-
-function derive({ nodeId, nodes }: GetStatusResponse, isCluster: boolean): Condition[] {
-  const ofNodes = nodes.flatMap((node) => [
-    ...node.conditions.map((one) => decodeCondition(node.id, one)),
-    ...nodeConditions(node),
-  ]);
-  if (!isCluster) return ofNodes;
-  const members = nodes.map((node) => {
-    const { id, site, role, health, diverged } = node;
-    const isSilent = health === NodeHealth.UNREACHABLE;
-    const status = isSilent ? undefined : node;
-    return { id, site, status, isSilent, learner: role === NodeRole.LEARNER, diverged: isSilent && diverged };
-  });
-  const underRepair = nodes.filter(isUnderRepair).map(({ id }) => id);
-  return [
-    ...ofNodes,
-    ...clusterConditions({ nodeId, members, underRepair, isRepairBlocked: false, hasJoined: true }),
-  ];
 }

@@ -33,8 +33,7 @@ export const secretRoutes: Routes<Services, Server> = [
 async function rotate(call: Call, choices: RotationChoices): Promise<RotationReport> {
   // The nodes' secrets go first, because they permit writes to the store.
   const nodes = await rotateNodeSecrets(call);
-  const hasOlderNodes = nodes.remaining.some(({ id }) => id === 'older_nodes');
-  const store = await call.chat.secretRotation.run({ ...choices, hasOlderNodes, signal: call.signal });
+  const store = await call.chat.secretRotation.run({ ...choices, signal: call.signal });
   return {
     replaced: [...nodes.replaced, ...store.replaced],
     remaining: [...nodes.remaining, ...store.remaining, ...outsideSecrets(call)],
@@ -47,10 +46,8 @@ async function rotateNodeSecrets({ server: { cluster }, signal }: Call): Promise
   const authority = await pki?.progress();
   const isReplaced = await secrets.rotate(signal);
   const { nodes } = await cluster.status();
-  const older = nodes.map(({ id }) => id).filter((id) => secrets.isOlder(id));
   const unavailable = nodes.filter(({ health }) => health !== NodeHealth.HEALTHY).map(({ id }) => id);
   const remaining: SecretItem[] = [
-    ...named('older_nodes', older),
     ...named('unavailable_nodes', unavailable),
   ];
   if (!isReplaced) remaining.push({ id: 'node_secrets' });

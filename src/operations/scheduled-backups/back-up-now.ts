@@ -37,7 +37,7 @@ export async function backUpNow(
     const client = createClient(BackupService, createGrpcTransport({ baseUrl, sessionManager }));
     const response = await client.takeBackup({}, { signal }).catch((cause: unknown) => {
       signal.throwIfAborted();
-      throw new StartError('the server stopped during the backup, or runs an older version', { cause });
+      throw new StartError('the server stopped during the backup', { cause });
     });
     const { snapshot, error, target, time, writtenBytes, unreadable, missing } = response;
     if (snapshot === '') throw new StartError(`no backup was taken: ${error}`);

@@ -46,7 +46,7 @@ export function scheduleConditions(
         'Run "holdfast admin last-backup" to see which. An older backup may have them: see "Lost files and packs" in docs/admin/failures.md.',
       ),
     );
-  // Before schema 7, the record doesn't say when the failures began.
+  // A record of version 1 doesn't say when the failures began.
   else if (failures > 0 && (failingSince === 0 || failingFor >= hour))
     conditions.push(warning('BACKUP_FAILED', `The last ${noun} reported a failure.`, retry));
   if (schedule.onDataDisk && record.disk === 'fallen-back')

@@ -130,13 +130,11 @@ it('takes one backup for a new recipient, and one after a clock that was ahead',
   expect(world.attempts).toHaveLength(3);
 });
 
-it('writes nothing for an empty service, beside older nodes, or during a restore', async () => {
-  const { store, put, addAccount, start, pass } = await setUp({ ready: false });
+it('writes nothing for an empty service, or during a restore', async () => {
+  const { store, put, addAccount, start } = await setUp({ ready: false });
   const { job } = start('a');
   expect((await job.takeNow()).error).toContain('no accounts');
   await addAccount();
-  await pass(10_000);
-  expect(job.schedule?.lastFailure?.error).toContain('upgrade');
   await put(
     tables.importMarker.key(),
     tables.importMarker.encode({ state: 'unfinished', file: '', run: '', line: 0 }),
@@ -251,14 +249,6 @@ it('pages nobody about a workspace without accounts', async () => {
   const a = start('a', [], { local: { firstTime: 0 } });
   await pass(3 * hour, 3 * hour);
   expect(conditionsOf(a)).toEqual([]);
-});
-
-it('writes the record that 0.4.0 reads while the schema is 6', async () => {
-  const { store, put, addAccount, start } = await setUp({ ready: false });
-  await Promise.all([addAccount(), put(tables.schema.key(), tables.schema.encode({ version: 6 }))]);
-  await start('a').job.takeNow();
-  const [[stored] = []] = (await store.read([{ key: scheduleTable.key() }])).results;
-  expect(stored && scheduleTable.decode(stored.value)).toMatchObject({ snapshot: '1', verifiedTime: 0 });
 });
 
 it("alerts once backups fall back to the data's disk, until the mount is back or another folder is chosen", async () => {

@@ -6,7 +6,6 @@ import type { Logger } from 'pino';
 import { tables } from '../../chat/tables/tables.js';
 import { saysUnfinished } from '../../chat/store-access/import-state.js';
 import { read } from '../../chat/store-access/read-rows.js';
-import { hasSchema } from '../../chat/store-access/schema.js';
 import type { BackupSchedule, Time } from '../../model/types.js';
 import { Job } from '../../platform/jobs/job.js';
 import type { JobObserver, JobResult } from '../../platform/jobs/job.js';
@@ -52,7 +51,6 @@ const pollsPerRenewal = 5;
 /** An operator's request outlasts this many in a row, and so an election. */
 const maxStoreErrors = 4;
 const maxErrorLength = 500;
-const upgrading = 'backups will start once all servers have been upgraded';
 const noAccounts = 'the workspace has no accounts yet';
 const stopping = 'the server is stopping';
 
@@ -72,7 +70,6 @@ export class BackupJob {
   private unrecorded: BackupOutcome | undefined;
   /** Since when this node has wanted to take the backup that is due, by `elapsed`. */
   private dueSince: number | undefined;
-  private awaitsUpgrade = false;
   private storeErrors = 0;
 
   constructor(private readonly options: BackupJobOptions) {
@@ -109,10 +106,9 @@ export class BackupJob {
 
   /** Undefined until the record was read. */
   get facts(): ScheduleFacts | undefined {
-    const { config, nodeId, now, elapsed } = this.options;
-    const { cached } = this.shared;
-    if (!cached) return undefined;
-    const record = this.awaitsUpgrade ? { ...cached, ...this.failure(cached, nodeId, upgrading) } : cached;
+    const { config, now, elapsed } = this.options;
+    const { cached: record } = this.shared;
+    if (!record) return undefined;
     const dueFor = this.dueSince === undefined ? 0 : elapsed() - this.dueSince;
     return { interval: config.interval, record, schedule: describeSchedule(config, record, now()), dueFor };
   }
@@ -178,7 +174,6 @@ export class BackupJob {
     if (this.waiting?.revision !== revision) this.waiting = { revision, since: elapsed() };
     if (elapsed() - this.waiting.since < this.claimDelay(record)) return false;
     const obstacle = await this.findObstacle(signal);
-    this.awaitsUpgrade = obstacle === upgrading;
     if (obstacle !== noAccounts && this.isTime(record)) this.dueSince ??= elapsed();
     if (obstacle !== undefined) {
       this.waiting = undefined;
@@ -235,8 +230,7 @@ export class BackupJob {
       { signal },
     );
     if (saysUnfinished(marker)) return 'a restore or import has not finished';
-    if (!account) return noAccounts;
-    return (await hasSchema(store, scheduleTable.sinceSchema, { signal })) ? undefined : upgrading;
+    return account ? undefined : noAccounts;
   }
 
   /** Never throws. */

@@ -22,7 +22,7 @@ export type ScheduleRecord = {
   readonly error: string;
   readonly errorNode: string;
   readonly errorTime: Time;
-  /** These three are only stored from schema 7 on. `failingSince`: the first of the `failures`. */
+  /** The first of the `failures`. Records of version 1 lack it. */
   readonly failingSince: Time;
   /** The last attempt found no room, or left out lost data. */
   readonly problem: '' | 'skipped' | 'incomplete';

@@ -27,8 +27,7 @@ export class ScheduleStore {
   /** Returns false if the record has changed since. Uses the reserve, because a full store needs backups too. */
   async replace(old: ScheduleState, fields: Partial<ScheduleRecord>, signal: AbortSignal): Promise<boolean> {
     const record = { ...old.record, ...fields };
-    const has = async (schema: number): Promise<boolean> => hasSchema(this.store, schema, { signal });
-    const version = (await has(9)) ? 3 : (await has(7)) ? 2 : 1;
+    const version = (await hasSchema(this.store, 9, { signal })) ? 3 : 2;
     const write = (tx: Transaction): void => {
       tx.check(scheduleTable.at(), old.revision === null ? undefined : { revision: old.revision });
       tx.put(scheduleTable.at(), record, { version });

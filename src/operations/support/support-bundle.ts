@@ -2,7 +2,7 @@ import { open, rm } from 'node:fs/promises';
 import { arch, availableParallelism, loadavg, release, totalmem, type } from 'node:os';
 import { resolve } from 'node:path';
 import { toJson } from '@bufbuild/protobuf';
-import { Code, ConnectError, createClient } from '@connectrpc/connect';
+import { createClient } from '@connectrpc/connect';
 import { SupportService } from '../../api/holdfast/internal/v1/support_pb.js';
 import type { GetDiagnosticsResponse } from '../../api/holdfast/internal/v1/support_pb.js';
 import { GetStatusResponseSchema } from '../../api/holdfast/v1/cluster_pb.js';
@@ -124,16 +124,9 @@ function readContent({ configPath }: LocalConfigRequest): unknown {
 }
 
 async function readDiagnostics(folder: string): Promise<GetDiagnosticsResponse | Unavailable> {
-  const older = new Unavailable('the server still runs an older version');
-  const response = await ask(folder, probeTimeout, async (transport, signal) =>
-    createClient(SupportService, transport)
-      .getDiagnostics({}, { signal })
-      .catch((error: unknown) => {
-        if (ConnectError.from(error).code !== Code.Unimplemented) throw error;
-        return undefined;
-      }),
+  return ask(folder, probeTimeout, async (transport, signal) =>
+    createClient(SupportService, transport).getDiagnostics({}, { signal }),
   );
-  return response ?? older;
 }
 
 function describeMachine(): object {

@@ -1,21 +1,21 @@
-import { Code, ConnectError, createClient } from '@connectrpc/connect';
+import { createClient } from '@connectrpc/connect';
 import { UpgradeService } from '../../api/holdfast/internal/v1/upgrade_pb.js';
-import { newestSchema, raiseSchema } from '../../chat/store-access/schema.js';
+import { newestSchema, oldestServedSchema, raiseSchema } from '../../chat/store-access/schema.js';
 import { EtcdError } from '../../cluster/etcd-client/etcd-error.js';
 import { MissingContent } from '../../data/store-io/missing-content.js';
 import { giveToOwner } from '../../platform/folder/give-to-owner.js';
 import { errorMessage } from '../../platform/text/error-message.js';
 import { withPeriod } from '../../platform/text/with-period.js';
 import { StoreError } from '../../storage/kv/store-error.js';
-import { raiseClusterSchema } from '../../node/backends/cluster-schema.js';
-import { removeHold } from '../../node/backends/hold-file.js';
+import { raiseClusterSchema } from '../../node/migrations/raise-cluster-schema.js';
+import { readHold, removeHold } from '../../node/migrations/hold-file.js';
 import { backUpBeforeUpgrade } from '../backup/upgrade-backup.js';
 import type { Config } from '../../config/config.js';
 import { Unavailable } from '../doctor/probes/attempt.js';
 import { ask, stopped } from '../doctor/probes/local-status.js';
 import { openMoment, openStore } from '../operator/open-store.js';
 import { StartError } from '../../process/start-error.js';
-import { olderNodes, readUpgradeState, withLocalEtcd } from './upgrade-state.js';
+import { folderProblem, olderNodes, readUpgradeState, withLocalEtcd } from './upgrade-state.js';
 import type { UpgradeState } from './upgrade-state.js';
 
 /** Milliseconds for the server to respond. */
@@ -41,11 +41,20 @@ export async function finalizeUpgrade(
 ): Promise<FinalizedUpgrade> {
   const { serverData, cluster } = config;
   const state = await readUpgradeState(config);
-  const changed = state.schema < newestSchema;
+  if (cluster && !state.nodes && ((await readHold(serverData))?.schema ?? Infinity) < oldestServedSchema) {
+    // This hold keeps the node out of Raft, so there is no cluster to ask.
+    await removeHold(serverData).catch((cause: unknown) => {
+      throw folderProblem(serverData, cause);
+    });
+    return { schema: state.schema, changed: true, missing: [] };
+  }
+  // A cluster that is held below the served schemas has the previous upgrade to finish.
+  const wanted = cluster && state.schema < oldestServedSchema ? oldestServedSchema : newestSchema;
+  const changed = state.schema < wanted;
   let backup: string | undefined;
   const missing = new MissingContent();
   try {
-    if (changed && cluster) await finalizeCluster(config, cluster.nodeId, state);
+    if (changed && cluster) await finalizeCluster(config, cluster.nodeId, state, wanted);
     else if (changed) backup = await finalizeSingle(config, allowsMissing ? missing : undefined);
   } catch (cause) {
     throw cause instanceof EtcdError || cause instanceof StoreError
@@ -55,7 +64,7 @@ export async function finalizeUpgrade(
   // Every server also removes its own hold once it sees the new schema.
   await removeHold(serverData).catch(() => undefined);
   return {
-    schema: Math.max(state.schema, newestSchema),
+    schema: Math.max(state.schema, wanted),
     changed,
     missing: missing.lines,
     ...(backup !== undefined && { backup }),
@@ -63,27 +72,27 @@ export async function finalizeUpgrade(
 }
 
 /** The other nodes need not be asked: a hold ends when the schema is above it. */
-async function finalizeCluster(config: Config, nodeId: string, first: UpgradeState): Promise<void> {
+async function finalizeCluster(config: Config, nodeId: string, first: UpgradeState, wanted: number): Promise<void> {
   let state = first;
   for (let attempt = 0; attempt < attempts; attempt += 1) {
     if (!state.nodes)
       throw new StartError(
         `${nodeId} is stopped or cannot reach a majority, so the upgrade was not finalized. Run this command on a healthy node.`,
       );
-    requireUpgradedNodes(state);
+    requireUpgradedNodes(state, wanted);
     const members = state.nodes.map(({ id }) => id);
     const raised = await withLocalEtcd(config, nodeId, async (client) =>
-      raiseClusterSchema(client, members, newestSchema, { ignoreHolds: true }),
+      raiseClusterSchema(client, members, wanted, { ignoreHolds: true }),
     );
-    if (raised === newestSchema) return;
+    if (raised === wanted) return;
     state = await readUpgradeState(config);
-    if (state.schema >= newestSchema) return;
+    if (state.schema >= wanted) return;
   }
   throw unconfirmed('nodes are restarting');
 }
 
-function requireUpgradedNodes(state: UpgradeState): void {
-  const reasons = olderNodes(state).map(({ id, supportedSchema }) =>
+function requireUpgradedNodes(state: UpgradeState, wanted: number): void {
+  const reasons = olderNodes(state, wanted).map(({ id, supportedSchema }) =>
     supportedSchema === undefined ? `${id} has never started` : `${id} last ran an older version`,
   );
   if (reasons.length === 0) return;
@@ -137,16 +146,11 @@ async function finalizeRunning(
   return backup;
 }
 
-/** Returns the newest schema that the running server knows; 0 if it does not know this request. */
+/** Returns the newest schema that the running server knows. */
 async function askToFinalize({ serverData }: Config, checkOnly: boolean): Promise<number | Unavailable> {
   return ask(serverData, timeout, async (transport, signal) => {
-    try {
-      const client = createClient(UpgradeService, transport);
-      return (await client.finalizeUpgrade({ checkOnly }, { signal })).supportedSchema;
-    } catch (error) {
-      if (ConnectError.from(error).code === Code.Unimplemented) return 0;
-      throw error;
-    }
+    const client = createClient(UpgradeService, transport);
+    return (await client.finalizeUpgrade({ checkOnly }, { signal })).supportedSchema;
   });
 }
 

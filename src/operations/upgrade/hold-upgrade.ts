@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { newestSchema, oldestServedSchema } from '../../chat/store-access/schema.js';
-import { isInForce, removeHold, writeHold } from '../../node/backends/hold-file.js';
+import { isInForce, removeHold, writeHold } from '../../node/migrations/hold-file.js';
 import type { Config } from '../../config/config.js';
 import { StartError } from '../../process/start-error.js';
 import { readWitnessRecord } from '../../node/repair/witness-record.js';
@@ -22,9 +22,9 @@ export async function holdUpgrade(config: Config): Promise<HeldUpgrade> {
   const { serverData, cluster } = config;
   let state = await readUpgradeState(config);
   requireOlderSchema(state);
-  if (!cluster && state.schema < oldestServedSchema)
+  if (state.schema < oldestServedSchema)
     throw new StartError(
-      `this version cannot run on data with schema ${state.schema}, so the upgrade cannot be held. The server makes a backup before it upgrades the data (docs/admin/upgrade.md).`,
+      `this version cannot run on data with schema ${state.schema}, so the upgrade cannot be held. To keep a way back, make a backup (docs/admin/upgrade.md#coming-from-an-older-release).`,
     );
   const hold = state.hold ?? { schema: state.schema, time: Date.now() };
   await writeHold(serverData, hold).catch((cause: unknown) => {
@@ -55,9 +55,7 @@ export async function isKnownToCluster(
 ): Promise<boolean> {
   if (state.nodes)
     return state.nodes.some(({ hold }) => hold) || olderNodes(state).some(({ id }) => id === nodeId);
-  const { own, contacts } = await readWitnessRecord(join(serverData, nodeId));
-  // Versions before 0.5.0 write no witness record.
-  if (!own) return true;
+  const { contacts } = await readWitnessRecord(join(serverData, nodeId));
   const announced = contacts?.records[nodeId];
   return (
     announced !== undefined && (announced.schema < newestSchema || isInForce(announced.hold, state.schema))

@@ -2,14 +2,14 @@ import { join } from 'node:path';
 import { newestSchema, readSchema } from '../../chat/store-access/schema.js';
 import type { EtcdClient } from '../../cluster/etcd-client/etcd-client.js';
 import { Membership } from '../../cluster/etcd-supervisor/membership.js';
-import { isInForce, readHold } from '../../node/backends/hold-file.js';
+import { isInForce, readHold } from '../../node/migrations/hold-file.js';
 import type { Config } from '../../config/config.js';
 import { openLocalEtcd } from '../operator/local-etcd.js';
 import { openPeerClient } from '../operator/open-peer-client.js';
 import { openMoment } from '../operator/open-store.js';
 import { NodeDirectory } from '../../node/peers/node-directory.js';
 import type { Hold } from '../../node/peers/node-directory.js';
-import { readClusterSchema } from '../../node/peers/process-tokens.js';
+import { readClusterSchema } from '../../node/migrations/raise-cluster-schema.js';
 import { StartError } from '../../process/start-error.js';
 import { Survivor } from '../../node/survivor/survivor.js';
 
@@ -43,9 +43,10 @@ export async function readUpgradeState(config: Config): Promise<UpgradeState> {
   return { schema, nodes, hold: holds.find((hold) => isInForce(hold, schema)) };
 }
 
-/** The nodes that keep the schema from being raised, even by `finalize`. */
-export function olderNodes({ nodes = [] }: Pick<UpgradeState, 'nodes'>): NodeUpgrade[] {
-  return nodes.filter(({ supportedSchema = 0 }) => supportedSchema < newestSchema);
+/** The nodes that keep the schema from being raised to `wanted`, even by `finalize`. */
+export function olderNodes({ schema, nodes = [] }: StoredState, wanted: number = newestSchema): NodeUpgrade[] {
+  // As in `raiseClusterSchema`, a program that cannot start on the data has no say.
+  return nodes.filter(({ supportedSchema = schema }) => schema <= supportedSchema && supportedSchema < wanted);
 }
 
 export function folderProblem(serverData: string, cause: unknown): StartError {

@@ -32,7 +32,6 @@ export function remainingText({ id, count, names }: Item, secrets: Secrets): str
   const list = `${printable(names.slice(0, shownNames).join(', '))}${more}`;
   const program = programName();
   const texts: Readonly<Record<string, string>> = {
-    older_nodes: `Upgrade ${list} now, then run this command again. A node on version 0.4.0 or older keeps using the old signing secret until it restarts. That node accepts anything signed with the old secret, including sign-ins. Upgraded nodes reject the links that it creates.`,
     unavailable_nodes: `These nodes are unavailable: ${list}. They will get the new secrets when they reconnect. If one of them was stolen, remove it with "${program} node remove" and run this command again.`,
     node_secrets: `The nodes still use their old secrets to authenticate each other. Check the cluster with "${program} status", then run this command again.`,
     authority_rotation: `The cluster is still rotating its certificate authority (CA). Until that finishes, a thief who can connect to a Raft port can read the new secrets. Run "${program} node rotate-authority" to wait for the rotation, then run this command again.`,

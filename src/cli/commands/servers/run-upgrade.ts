@@ -1,3 +1,4 @@
+import { oldestServedSchema } from '../../../chat/store-access/schema.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { programName } from '../../../platform/text/program-name.js';
 import { serverWords } from '../../../platform/text/server-words.js';
@@ -38,7 +39,9 @@ export async function runFinalize(
   const kind =
     missing.length > 0 ? 'A backup that only this version can restore' : 'A backup for the previous version';
   const lines = [
-    `The upgrade ${changed ? 'is' : 'was already'} finished. The data has schema ${schema}.`,
+    schema < oldestServedSchema
+      ? "This node's hold has ended. The data is upgraded once no running node holds it."
+      : `The upgrade ${changed ? 'is' : 'was already'} finished. The data has schema ${schema}.`,
     ...(backup === undefined ? [] : [`${kind} is in ${printable(backup)}.`]),
     ...missing.map((line) => `Not in this backup: ${line}.`),
   ];
@@ -60,6 +63,11 @@ function print(report: UpgradeReport, { configPath, nodeId }: LocalConfigRequest
 function summary(report: UpgradeReport, command: (verb: string) => string): string[] {
   const { state, schema, supported_schema: supported, hold_time: time } = report;
   if (state === 'finished') return [`The upgrade is finished. The data has schema ${schema}.`];
+  if (schema < oldestServedSchema)
+    return [
+      `The data has schema ${schema}, and must be upgraded before this version can serve it (docs/admin/upgrade.md#coming-from-an-older-release).`,
+      ...(time === null ? [] : [`The upgrade is on hold. To end the hold, run ${command('finalize')}.`]),
+    ];
   if (time !== null)
     return [
       `The upgrade has been on hold since ${time.slice(0, 16).replace('T', ' ')} UTC. The data keeps schema ${schema}, so you can go back to the previous version.`,

@@ -25,8 +25,6 @@ const failureGrace = 20_000;
 export type AlertJobOptions = {
   readonly nodeId: string;
   readonly conditions: Health;
-  /** Whether this node posts in place of a leader that runs an older version. Default: never. */
-  readonly standsIn?: () => boolean;
 };
 
 type Dependencies = Pick<Core, 'context' | 'isMyTurn'> & {
@@ -58,9 +56,8 @@ export class AlertJob {
   ) {
     const { elapsed, logger } = parts.context;
     this.outages = new OutageMemory(options.nodeId, elapsed);
-    const isMyTurn = (): boolean => parts.isMyTurn() || options.standsIn?.() === true;
     this.job = new SingletonJob(
-      { context: parts.context, isMyTurn },
+      parts,
       {
         name: 'system_alerts',
         interval: (failures) => Math.min(interval * 2 ** failures, recheckInterval),

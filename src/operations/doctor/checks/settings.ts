@@ -19,7 +19,7 @@ export async function checkSettings({ status }: CheckContext): Promise<Finding[]
     const why =
       health === NodeHealth.UNREACHABLE
         ? 'the node is unreachable'
-        : 'the node has not compared settings yet, or runs version 0.3.0 or older';
+        : 'the node has not compared settings yet';
     findings.push(skipped(`Settings on ${id}`, why));
   }
   return orOk(findings, 'The shared settings are the same on all nodes.');

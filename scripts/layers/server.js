@@ -12,7 +12,7 @@ export const layers = {
     ['blobs', 'dns', 'forwarding', 'leadership', 'pki'],
     ['acme', 'delegation', 'enrolment', 'survivor'],
     ['repair'],
-    ['status'],
+    ['migrations', 'status'],
     ['backends', 'routes'],
   ],
   'src/operations': [

@@ -110,7 +110,7 @@ it('with the sessions, replaces the push key and the key of refresh tokens on ev
   const cipher = new TokenCipher({ store, random });
   const token = await cipher.close('t');
 
-  const kept = await other.secretRotation.run({ ...everything, hasOlderNodes: true });
+  const kept = await other.secretRotation.run({ ...everything, endSessions: false });
   expect(counts(kept.remaining)).toHaveProperty('push_key');
   expect([(await chat.push.state(ann)).publicKey, await cipher.open(token)]).toEqual([publicKey, 't']);
 

@@ -5,7 +5,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { newestSchema, readSchema } from '../../src/chat/store-access/schema.js';
+import { newestSchema, oldestServedSchema, readSchema } from '../../src/chat/store-access/schema.js';
 import { DiskBlobs } from '../../src/storage/blobs/disk-blobs.js';
 import { LmdbStore } from '../../src/storage/lmdb/lmdb-store.js';
 import { connect, join as joinAs } from '../testkit/client/api-client.js';
@@ -19,10 +19,10 @@ import { temporaryFolder } from '../testkit/temporary-folder.js';
 
 const warning = 'the data upgrade is postponed';
 
-/** A data folder with schema 5, and a folder with its packs. */
+/** A data folder with the previous release's schema, and a folder with its packs. */
 async function oldData() {
   const [{ store, folder }, packs] = [await storeInFolder(), await temporaryFolder()];
-  await setSchema(store, 5);
+  await setSchema(store, oldestServedSchema);
   const { chat, join: joinChat } = await startChat({
     store,
     ...packing(await DiskBlobs.open(packs, { reserve: 0 }), { keep: 64 }),
@@ -41,7 +41,7 @@ async function conditionsOf({ address }: ServerProcess): Promise<string[]> {
   return nodes.flatMap(({ conditions }) => conditions.map(({ id }) => id));
 }
 
-it('serves schema 5 while its packs are in a bucket that is down, and upgrades at a later start', async () => {
+it('serves the previous schema while its packs are in a bucket that is down, and upgrades at a later start', async () => {
   const { folder, restorePacks } = await oldData();
   const bucket = createServer((request) => request.socket.destroy()).listen(0, '127.0.0.1');
   onTestFinished(() => void bucket.close());
@@ -60,12 +60,12 @@ it('serves schema 5 while its packs are in a bucket that is down, and upgrades a
     const backups = (await readdir(folder)).filter((name) => name.includes('.backup')).length;
     return { schema, backups, warns: server.log.includes(warning), conditions };
   };
-  expect(await run()).toEqual({ schema: 5, backups: 0, warns: true, conditions: ['UPGRADE_POSTPONED'] });
+  expect(await run()).toEqual({ schema: oldestServedSchema, backups: 0, warns: true, conditions: ['UPGRADE_POSTPONED'] });
   await restorePacks();
   expect(await run()).toEqual({ schema: newestSchema, backups: 1, warns: false, conditions: [] });
 });
 
-it('serves schema 5 on a disk without space for the backup', async () => {
+it('serves the previous schema on a disk without space for the backup', async () => {
   const { folder, restorePacks } = await oldData();
   await restorePacks();
   const disk = await temporaryFolder();

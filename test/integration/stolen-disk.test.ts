@@ -1,7 +1,7 @@
 // A thief has a full copy of a data folder, runs Holdfast's own code on it to make every kind of token, and tries them on
 // the client ports of the original server.
 import { randomBytes } from 'node:crypto';
-import { cp, lstat, mkdir } from 'node:fs/promises';
+import { cp, lstat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { assert, expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
@@ -29,7 +29,6 @@ import { decodeKey } from '../../src/storage/kv/key-codec.js';
 import type { Moment } from '../../src/storage/kv/moment.js';
 import type { Entry, KeyRange, Store } from '../../src/storage/kv/store.js';
 import { LmdbMoment } from '../../src/storage/lmdb/lmdb-moment.js';
-import { LmdbStore } from '../../src/storage/lmdb/lmdb-store.js';
 import { connect, join as joinAs, password, refusalOf } from '../testkit/client/api-client.js';
 import { uploadWeb } from '../testkit/client/web-files.js';
 import { ManagedCluster, succeeded } from '../testkit/cluster/managed-cluster.js';
@@ -263,16 +262,3 @@ itLong(
   },
   240_000,
 );
-
-itLong('the same steps all succeed against a server that has to stay on schema 6', async () => {
-  const folder = await temporaryFolder();
-  const store = await LmdbStore.open({ folder: join(folder, 'data') });
-  await setSchema(store, 6);
-  const old = await startChat({ store });
-  await old.join('cat');
-  await old.chat.close();
-  await store.close();
-  // The backup before the upgrade fails.
-  await mkdir(join(folder, 'data', `before-schema-${newestSchema}.backup`));
-  expect(await breakIntoServer(folder)).toEqual(ways);
-});

@@ -1,8 +1,9 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { EtcdClient } from '../../src/cluster/etcd-client/etcd-client.js';
 import { raiseClusterSchema } from '../../src/node/migrations/raise-cluster-schema.js';
+import { nothingDeletedKey } from '../../src/storage/etcd/txn-codec.js';
 import { EtcdCluster } from '../testkit/etcd/etcd-cluster.js';
-import { putSurely } from '../testkit/etcd/etcd-keys.js';
+import { get, putSurely } from '../testkit/etcd/etcd-keys.js';
 
 let cluster: EtcdCluster;
 
@@ -30,16 +31,16 @@ it('the schema rises when all members have said that they know it, and no furthe
   expect(await raise(1)).toBeUndefined();
   expect(await raise(3)).toBe(2);
   expect(await raise(3)).toBeUndefined();
-  // It never sinks.
+  // It never sinks, and a program that cannot start on the data has no say.
   await announce(client, 'b', 1);
-  expect(await raise(3)).toBeUndefined();
-  await announce(client, 'b', 3);
+  expect(await raise(1)).toBeUndefined();
   expect(await raise(3)).toBe(3);
 });
 
 it('a node that says meanwhile that it runs an older program keeps it from rising', async () => {
   const { client } = cluster.member(0);
   await announce(client, 'c', 9);
+  await putSurely(client, nothingDeletedKey.toString(), 'set');
   const late = new Proxy(client, {
     get: (target, name) => {
       if (name !== 'txn') return Reflect.get(target, name) as unknown;
@@ -52,6 +53,8 @@ it('a node that says meanwhile that it runs an older program keeps it from risin
   });
   expect(await raiseClusterSchema(late, ['c'], 9)).toBeUndefined();
   expect(await raiseClusterSchema(client, ['c'], 9)).toBe(8);
+  // The migration to schema 7 has come with it.
+  expect(await get(client, nothingDeletedKey.toString())).toBeUndefined();
 });
 
 it("a member's hold keeps the schema from rising, unless the hold is overridden or outdated", async () => {

@@ -1,7 +1,7 @@
 import { rm, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { releaseWithoutChecksums, releasedProgram } from '../../bench/testbed/release.js';
+import { previousRelease, releasedProgram } from '../../bench/testbed/release.js';
 import { newestSchema } from '../../src/chat/store-access/schema.js';
 import { placeNodes } from '../../harness/cluster.js';
 import { eventually } from '../../harness/deadline.js';
@@ -22,12 +22,12 @@ import { lifetime } from '../testkit/lifetime.js';
 import { program } from '../testkit/server/server-process.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
-const released = releasedProgram(root, releaseWithoutChecksums);
+const released = releasedProgram(root, previousRelease);
 const timeout = 90_000;
 const stepSeconds = 15;
 const names = Array.from({ length: 10 }, (_, i) => `step${i + 1}`);
 
-it('a page that 0.5.0 has opened keeps escalating through a rolling upgrade, held and finalized', async () => {
+it('a page that 0.6.0 has opened keeps escalating through a rolling upgrade, held and finalized', async () => {
   const [folder, service, twilio] = [
     await temporaryFolder(),
     await PushService.start(),
@@ -101,7 +101,7 @@ it('a page that 0.5.0 has opened keeps escalating through a rolling upgrade, hel
     objects(
       (await shell.run(['--json', 'upgrade', command, '--config', configPath, '--node-id', nodeId])).out,
     )[0];
-  await nextStep('on 0.5.0');
+  await nextStep('on 0.6.0');
 
   await rm(link);
   await symlink(program, link);
@@ -113,8 +113,8 @@ it('a page that 0.5.0 has opened keeps escalating through a rolling upgrade, hel
     await cluster.healthy(withToken(ann.token));
     await nextStep(`with ${i + 1} new nodes`);
   }
-  expect(await upgrade('status')).toMatchObject({ state: 'held', schema: 7 });
-  // The text has failed since 0.5.0 first tried it.
+  expect(await upgrade('status')).toMatchObject({ state: 'held', schema: newestSchema - 1 });
+  // The text has failed since 0.6.0 first tried it.
   expect(twilio.messages).toEqual([]);
   twilio.trouble = undefined;
   expect(await upgrade('finalize')).toMatchObject({ schema: newestSchema, changed: true });

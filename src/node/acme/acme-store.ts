@@ -13,8 +13,7 @@ export type NameState = {
 };
 
 /**
- * What the nodes share. Writes use the reserve, because people need HTTPS to free a full store. Throws StoreError, and
- * UPGRADE_UNFINISHED for writes.
+ * What the nodes share. Writes use the reserve, because people need HTTPS to free a full store. Throws StoreError.
  */
 export class AcmeStore {
   constructor(private readonly store: Store) {}

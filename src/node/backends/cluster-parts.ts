@@ -15,7 +15,7 @@ import { WriterLinks } from '../forwarding/writer-links.js';
 import { isInGoodOrder } from '../leadership/job-runner.js';
 import { Leadership } from '../leadership/leadership.js';
 import { ClusterMigration } from '../migrations/cluster-migration.js';
-import { ClusterSchema } from '../migrations/cluster-schema.js';
+import { ClusterSchema } from './cluster-schema.js';
 import type { NodeIdentity } from '../../rpc/node-view.js';
 import type { PortCertificates } from '../../transport/network/certificates.js';
 import type { ServiceClock } from '../clock/service-clock.js';

@@ -4,7 +4,6 @@ import { addsBesideDead, has, parseVersion } from '../../cluster/etcd-supervisor
 import { parseAddress } from '../../cluster/etcd-supervisor/peers.js';
 import type { Peers } from '../../cluster/etcd-supervisor/peers.js';
 import { version } from '../../process/version.js';
-import { releaseFor } from '../migrations/migrations.js';
 import { askCluster } from './join-client.js';
 import { JoinError } from './join-error.js';
 import type { JoinToken } from './join-token.js';
@@ -82,7 +81,7 @@ export async function enrol(options: EnrolOptions): Promise<Enrolment> {
     // A cluster doesn't tell its schema, but refuses a program that is too old for it.
     if (await ask(true, oldestServedSchema - 1).catch(() => undefined))
       throw new JoinError(
-        `the cluster's data is too old for this version. Upgrade all nodes to ${releaseFor(oldestServedSchema)} or later, and run "holdfast upgrade finalize" on one of them.`,
+        'the data in this cluster is too old for this version. Upgrade all nodes to 0.6.0, and run "holdfast upgrade finalize" on one of them.',
       );
     await Promise.all(preview.members.filter(({ up }) => up).map(requireReachable));
     await requireAcceptedSource(preview, listener.source);

@@ -5,7 +5,7 @@ import { runsJobs } from './job-runner.js';
 
 const ids = ['a', 'b', 'c', 'd', 'e'];
 const faults = ['unfit', 'silent', 'cut off', 'learner', 'damaged'] as const;
-type States = Record<string, (typeof faults)[number] | 'older' | 'blind'>;
+type States = Record<string, (typeof faults)[number] | 'blind'>;
 
 /** Among the nodes that apply the rule. c leads. */
 function runners(states: States, { isLeaderNew = false, probesWork = true } = {}) {
@@ -17,7 +17,7 @@ function runners(states: States, { isLeaderNew = false, probesWork = true } = {}
     conditions: states[id] === 'damaged' ? [{ id: 'RECORD_DAMAGED' }] : [],
     health: states[id] === 'cut off' ? NodeHealth.NO_QUORUM : NodeHealth.HEALTHY,
     role: states[id] === 'learner' ? NodeRole.LEARNER : NodeRole.FOLLOWER,
-    fitness: NodeFitness[states[id] === 'older' ? 'UNSPECIFIED' : states[id] === 'unfit' ? 'UNFIT' : 'FIT'],
+    fitness: NodeFitness[states[id] === 'unfit' ? 'UNFIT' : 'FIT'],
   });
   return ids
     .filter((id) => [undefined, 'unfit', 'damaged', 'blind'].includes(states[id]))

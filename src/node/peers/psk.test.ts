@@ -25,7 +25,7 @@ type SecretSource = () => string | undefined;
 const host = '127.0.0.1';
 const key = 'the secret that is never sent';
 const text = 'meet me at the lighthouse';
-const node = { nodeId: 'n2', clusterId: 'c1', raftHost: host, secret: 'the bearer secret' };
+const node = { nodeId: 'n2', clusterId: 'c1', sender: 'n1', raftHost: host, secret: 'the bearer secret' };
 const logger = pino({ level: 'silent' });
 
 /** Starts a node whose stream of commits repeats what it gets. Returns its port. */

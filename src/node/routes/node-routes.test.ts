@@ -1,6 +1,5 @@
 import { create } from '@bufbuild/protobuf';
 import { expect, it } from 'vitest';
-import { accessWith } from '../../../test/testkit/network/peer-access.js';
 import { NodeService, ReadPieceRequestSchema } from '../../api/holdfast/internal/v1/node_pb.js';
 import { NodeHealth } from '../../api/holdfast/v1/cluster_pb.js';
 import { BlobError } from '../../storage/blobs/blob-store.js';
@@ -18,7 +17,7 @@ const failing = (error: Error) => () => ({
 async function readWith(error: Error, cluster: object = {}) {
   const localChunks = { readHere: failing(error), readFromDisk: failing(new Error('only the disk')) };
   const server = {
-    cluster: { peerAccess: accessWith('s'), localChunks, ...cluster },
+    cluster: { peerAccess: { admit: () => ({}), mayUseData: () => Promise.resolve(true) }, localChunks, ...cluster },
   };
   const call = new RequestContext(server as unknown as ServerContext, 'Bearer s', undefined, () => '');
   const { items } = await readPiece.open(call, create(ReadPieceRequestSchema));

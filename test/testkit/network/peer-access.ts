@@ -1,6 +1,6 @@
 import { PeerAccess } from '../../../src/node/peers/peer-access.js';
 
-/** Admits callers that show this secret and do not name themselves. `commitSecret`: undefined while the node starts. */
+/** Admits the member `n1` if it shows this secret. `commitSecret`: undefined while the node starts. */
 export function accessWith(
   secret: string,
   commitSecret: () => string | undefined = () => 'what they never show',
@@ -17,7 +17,7 @@ export function accessWith(
     secrets,
     directory: new Map(),
     tokens: undefined,
-    members: () => [],
+    members: () => [{ name: 'n1' }],
     onUnknown: () => undefined,
   });
 }

@@ -2,11 +2,15 @@ import { once } from 'node:events';
 import { isIP } from 'node:net';
 import type { AddressInfo, Server } from 'node:net';
 import { create } from '@bufbuild/protobuf';
+import { pino } from 'pino';
 import { expect, onTestFinished } from 'vitest';
-import { GetStatusResponseSchema, NodeHealth, NodeSchema } from '../../../src/api/holdfast/v1/cluster_pb.js';
+import { ConditionSchema, GetStatusResponseSchema, NodeHealth, NodeRole, NodeSchema } from '../../../src/api/holdfast/v1/cluster_pb.js';
 import type { GetStatusResponse } from '../../../src/api/holdfast/v1/cluster_pb.js';
 import { readConfig } from '../../../src/config/config.js';
 import type { Config } from '../../../src/config/config.js';
+import { Conditions } from '../../../src/node/conditions/conditions.js';
+import { nodeConditions } from '../../../src/node/conditions/node-conditions.js';
+import { clusterConditions } from '../../../src/node/status/cluster-conditions.js';
 import type { CheckContext } from '../../../src/operations/doctor/check-context.js';
 import { withConditions } from '../../../src/operations/doctor/condition-findings.js';
 import type { Finding } from '../../../src/operations/doctor/finding.js';
@@ -66,6 +70,22 @@ export async function statusWith(b: object = {}, rest: object = {}): Promise<Get
   return Promise.resolve(create(GetStatusResponseSchema, { nodeId: 'a', nodes, raftProbes, ...rest }));
 }
 
+/** Lists the conditions that a server derives from the nodes' statuses, unless the test has listed some. */
+function withList(status: GetStatusResponse, config: Config): GetStatusResponse {
+  if (status.conditions.length > 0) return status;
+  const { nodeId, nodes } = status;
+  const members = nodes.map((node) => {
+    const { id, site, role, health, diverged } = node;
+    const isSilent = health === NodeHealth.UNREACHABLE;
+    const learner = role === NodeRole.LEARNER;
+    return { id, site, status: isSilent ? undefined : node, isSilent, learner, diverged: isSilent && diverged };
+  });
+  const view = { nodeId, members, underRepair: [], isRepairBlocked: false, hasJoined: true };
+  const derived = [...nodes.flatMap(nodeConditions), ...(config.cluster ? clusterConditions(view) : [])];
+  const conditions = new Conditions(pino({ enabled: false }), () => derived).encode();
+  return { ...status, conditions: conditions.map((one) => create(ConditionSchema, one)) };
+}
+
 export async function raftWith(b: Partial<RaftResponse> = {}): CheckContext['raft'] {
   const versions = { etcdserver: '3.5.37', etcdcluster: '3.5.0' };
   return Promise.resolve(new Map([['b', { versions, clusterId: 'c1', clockOffset: 0, ...b }]]));
@@ -95,7 +115,8 @@ export async function codesOf(
       ...changes.config,
     },
   };
-  const findings = await withConditions(name, await check(context), context);
+  const status = context.status.then((known) => (known instanceof Unavailable ? known : withList(known, context.config)));
+  const findings = await withConditions(name, await check(context), { status });
   expect(findings).not.toEqual([]);
   return findings.filter(({ level }) => level !== 'ok').map(({ code }) => code);
 }

@@ -71,7 +71,7 @@ it.each([
   ['SETTING_DIFFERS', 'settings', { differingSettings: [{ key: 'url', nodeIds: ['a'] }] }],
   ['SKIPPED', 'settings', { settingsComparedWith: [] }],
 ] as const)(
-  "finds %s in another node's status, although 0.4.0 sends no conditions (%#)",
+  "finds %s in another node's status (%#)",
   async (code, name, node) => {
     const check = checks[name];
     expect(await codesOf(check, { status: threeNodes() }, name)).toEqual([]);

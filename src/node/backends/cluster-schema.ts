@@ -2,11 +2,11 @@ import type { Logger } from 'pino';
 import { newestSchema, oldestServedSchema, requireKnownSchema } from '../../chat/store-access/schema.js';
 import type { Engine } from '../../cluster/etcd-supervisor/engine.js';
 import type { Store } from '../../storage/kv/store.js';
-import { retryStore } from '../backends/cluster-start.js';
+import { retryStore } from './cluster-start.js';
 import { readNodeRecord } from '../peers/node-directory.js';
 import type { NodeDirectory } from '../peers/node-directory.js';
-import { raiseClusterSchema, readClusterSchema } from './raise-cluster-schema.js';
-import { UpgradeHold } from './upgrade-hold.js';
+import { raiseClusterSchema, readClusterSchema } from '../migrations/raise-cluster-schema.js';
+import { UpgradeHold } from '../migrations/upgrade-hold.js';
 
 export type ClusterSchemaDependencies = {
   readonly nodeId: string;

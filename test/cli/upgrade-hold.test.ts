@@ -47,7 +47,8 @@ it('a held server keeps its schema until it is finalized while it runs', async (
   expect((await run('status')).out).toContain('The upgrade has been on hold since');
   expect(await json('status')).toMatchObject({ upgrade_hold_time: held?.hold_time });
   expect(server.log).not.toContain('UPGRADE_POSTPONED');
-  const useNewFeature = async () => connect(server.address).quiet.updateQuietHours({ escalations: false }, ann);
+  const useNewFeature = async () =>
+    connect(server.address).quiet.updateQuietHours({ escalations: false }, ann);
   await expect(useNewFeature()).rejects.toThrow('while the upgrade is on hold');
 
   const backup = join(data, `before-schema-${newestSchema}.backup`);
@@ -96,13 +97,16 @@ it('older data is left as it is while a hold or a failing backup forbids its upg
 it.each([
   [oldestServedSchema - 1, 1],
   [oldestServedSchema, 0],
-])('the Debian package, over a hold at schema %i, exits with %i before it replaces anything', async (schema, status) => {
-  const data = await temporaryFolder();
-  await writeHold(data, { schema, time: 0 });
-  const script = await readFile(new URL('../../ops/debian/preinst', import.meta.url), 'utf8');
-  const result = spawnSync('sh', ['-c', script.replace('/var/lib/holdfast', data), 'preinst', 'upgrade']);
-  expect([result.status, result.stderr.includes('upgrade finalize')]).toEqual([status, status === 1]);
-});
+])(
+  'the Debian package, over a hold at schema %i, exits with %i before it replaces anything',
+  async (schema, status) => {
+    const data = await temporaryFolder();
+    await writeHold(data, { schema, time: 0 });
+    const script = await readFile(new URL('../../ops/debian/preinst', import.meta.url), 'utf8');
+    const result = spawnSync('sh', ['-c', script.replace('/var/lib/holdfast', data), 'preinst', 'upgrade']);
+    expect([result.status, result.stderr.includes('upgrade finalize')]).toEqual([status, status === 1]);
+  },
+);
 
 it('a folder without data is not held, and stays empty', async () => {
   const [folder, data] = [await temporaryFolder(), await temporaryFolder()];

@@ -1130,7 +1130,10 @@ type AnyCall = (request: object, options: CallOptions) => Promise<unknown> & Asy
 async function call(method: DescMethod, transport: Transport, request: object, who: string | undefined) {
   const client = createClient(method.parent, transport) as unknown as Record<string, AnyCall>;
   const stop = new AbortController();
-  const options = { headers: who === undefined ? {} : { authorization: who, 'holdfast-sender': 'n1' }, signal: stop.signal };
+  const options = {
+    headers: who === undefined ? {} : { authorization: who, 'holdfast-sender': 'n1' },
+    signal: stop.signal,
+  };
   const isExchange = method.methodKind === 'bidi_streaming';
   const takesMany = isExchange || method.methodKind === 'client_streaming';
   const calling = client[method.localName]?.(takesMany ? only(request) : request, options);

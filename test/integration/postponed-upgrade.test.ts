@@ -60,7 +60,12 @@ it('serves the previous schema while its packs are in a bucket that is down, and
     const backups = (await readdir(folder)).filter((name) => name.includes('.backup')).length;
     return { schema, backups, warns: server.log.includes(warning), conditions };
   };
-  expect(await run()).toEqual({ schema: oldestServedSchema, backups: 0, warns: true, conditions: ['UPGRADE_POSTPONED'] });
+  expect(await run()).toEqual({
+    schema: oldestServedSchema,
+    backups: 0,
+    warns: true,
+    conditions: ['UPGRADE_POSTPONED'],
+  });
   await restorePacks();
   expect(await run()).toEqual({ schema: newestSchema, backups: 1, warns: false, conditions: [] });
 });

@@ -37,7 +37,10 @@ async function buildRelease(version: string, schema: number): Promise<string> {
     edit('newestSchema', newestSchema, schema),
     edit('oldestServedSchema', oldestServedSchema, unserved),
   ];
-  const program = buildMutant({ name: `as-${version}`, edits }, fileURLToPath(new URL('../..', import.meta.url)));
+  const program = buildMutant(
+    { name: `as-${version}`, edits },
+    fileURLToPath(new URL('../..', import.meta.url)),
+  );
   const path = join(program, '..', '..', 'package.json');
   await writeFile(path, JSON.stringify({ ...(JSON.parse(await readFile(path, 'utf8')) as object), version }));
   return program;
@@ -73,7 +76,8 @@ async function startCluster(program: string, { isHeld = false } = {}) {
   const shell = new CommandLine(folder, '', { PATH: folder });
   const run = async (id: string, ...words: string[]) =>
     objects(
-      (await shell.run(['--json', ...words, '--config', join(folder, id, 'config.json'), '--node-id', id])).out,
+      (await shell.run(['--json', ...words, '--config', join(folder, id, 'config.json'), '--node-id', id]))
+        .out,
     )[0];
   const isInRaft = async (id: string) =>
     new PeerClient({ scheme: 'http', tls: undefined }).answers(peers[id] ?? '', { deadline: 5_000 });
@@ -111,7 +115,8 @@ it('a new node that was in Raft first does not keep the leadership beside an old
   await eventually('the new node is in Raft', async () => isInRaft('a'), timeout);
   await b.start();
   await logs(waiting, 'a version before 0.6.0 still runs on b');
-  const leads = async () => (await through('b', async (client) => memberStatus(client, { deadline: 5_000 }))).leads;
+  const leads = async () =>
+    (await through('b', async (client) => memberStatus(client, { deadline: 5_000 }))).leads;
   const makeNewLead = async () =>
     !(await leads()) || through('b', async (client) => handOver(client, undefined, 5_000, undefined, 'a'));
   await eventually('the new node has led', makeNewLead, timeout);

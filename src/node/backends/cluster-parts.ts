@@ -212,8 +212,7 @@ export class ClusterParts {
   private relays(): ReturnType<DetourDependencies['relays']> {
     const { peers, nodeClient } = this;
     const isHealthy = (id: string): boolean => peers.statuses.get(id)?.health === NodeHealth.HEALTHY;
-    const nodes = [...peers.addresses]
-      .sort(([a], [b]) => Number(isHealthy(b)) - Number(isHealthy(a)));
+    const nodes = [...peers.addresses].sort(([a], [b]) => Number(isHealthy(b)) - Number(isHealthy(a)));
     return new Map(nodes.map(([id, node]) => [id, () => nodeClient.duplex(NodeService.method.tunnel, node)]));
   }
 

@@ -33,7 +33,9 @@ export class ClusterSchema {
       readSchema: async () => readClusterSchema(engine.client, true),
       // An operator ends a hold on an older schema node by node, so it must not spread again.
       announced: () =>
-        [...directory.all.values()].flatMap(({ hold }) => (hold && hold.schema >= oldestServedSchema ? hold : [])),
+        [...directory.all.values()].flatMap(({ hold }) =>
+          hold && hold.schema >= oldestServedSchema ? hold : [],
+        ),
       onChange: (hold) => {
         directory.hold = hold;
         onHoldChange();

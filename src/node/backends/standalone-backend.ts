@@ -7,12 +7,7 @@ import { nothingMissing } from '../../chat/blob-replication/blob-reconciler.js';
 import type { MissingBlobs } from '../../chat/blob-replication/blob-reconciler.js';
 import { importUnfinished } from '../../chat/store-access/import-state.js';
 import { readIncarnation } from '../../chat/store-access/incarnation.js';
-import {
-  newestSchema,
-  raiseSchema,
-  readSchema,
-  requireKnownSchema,
-} from '../../chat/store-access/schema.js';
+import { newestSchema, raiseSchema, readSchema, requireKnownSchema } from '../../chat/store-access/schema.js';
 import { Job } from '../../platform/jobs/job.js';
 import { timeZoneData } from '../../platform/time/time-zone.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
@@ -61,7 +56,8 @@ const upgradePostponed: Condition = {
   id: 'UPGRADE_POSTPONED',
   severity: 'warning',
   nodeId,
-  message: 'The data could not be upgraded at the last start. Features that need the new schema are turned off.',
+  message:
+    'The data could not be upgraded at the last start. Features that need the new schema are turned off.',
   remedy:
     'Fix the cause shown in the log, such as a full disk or an unreachable bucket, and restart the server.',
 };

@@ -28,10 +28,7 @@ export function decodeReadiness(readiness: ApiReadiness): Readiness {
 }
 
 /** Throws if the node does not respond. */
-export async function askReadiness(
-  calls: Pick<NodeClient, 'ask'>,
-  address: NodeAddress,
-): Promise<Readiness> {
+export async function askReadiness(calls: Pick<NodeClient, 'ask'>, address: NodeAddress): Promise<Readiness> {
   const bytes = await calls.ask(NodeService.method.getNode, address, request, answerTime);
   return decodeReadiness(fromBinary(GetNodeResponseSchema, bytes).readiness);
 }

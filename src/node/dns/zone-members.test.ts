@@ -12,8 +12,7 @@ const member = (id: string, addresses: string[], isConfigured = false): KnownMem
 const [a, b] = [member('a', ['203.0.113.1']), member('b', ['203.0.113.2'])];
 const shown = (members: readonly ZoneMember[]) =>
   members.map(({ id, addresses }) => [id, ...addresses].join(' '));
-const view = (own: KnownMember, ...others: KnownMember[]) =>
-  shown(new ZoneMembers('').update(own, others));
+const view = (own: KnownMember, ...others: KnownMember[]) => shown(new ZoneMembers('').update(own, others));
 
 it('remembers the members over a restart, until the cluster lists others', async () => {
   const path = join(await temporaryFolder(), 'zone.json');

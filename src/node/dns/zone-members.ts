@@ -23,9 +23,7 @@ export class ZoneMembers {
   private saved: readonly ZoneMember[] = [];
   private last: readonly ZoneMember[] = [];
 
-  constructor(
-    private readonly path: string,
-  ) {}
+  constructor(private readonly path: string) {}
 
   async load(): Promise<void> {
     try {

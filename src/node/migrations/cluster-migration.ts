@@ -132,8 +132,10 @@ export class ClusterMigration {
     if (!record && !started) return 'ignored';
     const isOlder = (record?.schema ?? 1) < oldestServedSchema;
     if (!isOlder && (record?.hold?.schema ?? Infinity) >= oldestServedSchema) return 'agrees';
-    const runs = record !== undefined && (name === nodeId || (await engine.peers.answers(address, { deadline })));
-    if (this.objections.get(name)?.runs !== runs) this.objections.set(name, { runs, since: performance.now() });
+    const runs =
+      record !== undefined && (name === nodeId || (await engine.peers.answers(address, { deadline })));
+    if (this.objections.get(name)?.runs !== runs)
+      this.objections.set(name, { runs, since: performance.now() });
     if (runs) return isOlder ? 'older' : 'held';
     return this.age(name) < absenceTime ? 'absent' : 'ignored';
   }
@@ -172,5 +174,6 @@ function absentNodes(ids: readonly string[]): Obstacle {
 
 const unwritable: Obstacle = {
   reason: 'the database is not accepting writes',
-  remedy: 'Start a majority of the nodes. If the database is full, raise its quota (docs/admin/storage.md#space).',
+  remedy:
+    'Start a majority of the nodes. If the database is full, raise its quota (docs/admin/storage.md#space).',
 };

@@ -45,6 +45,9 @@ async function migrate(store: Store, schema: number, options: SingleMigrationOpt
   if (await isHeld()) return false;
   await raiseSchema(store);
   if (backup !== undefined)
-    logger.info({ backup }, 'the data was upgraded. To go back to the previous version, restore this backup.');
+    logger.info(
+      { backup },
+      'the data was upgraded. To go back to the previous version, restore this backup.',
+    );
   return true;
 }

@@ -31,5 +31,7 @@ export function releaseFor(schema: number): string {
 
 /** The operations that take a cluster's data from one schema to a later one. */
 export function clusterSteps(from: number, to: number): TxnOperation[] {
-  return migrations.flatMap(({ schema, inCluster }) => (inCluster && from < schema && schema <= to ? inCluster(from) : []));
+  return migrations.flatMap(({ schema, inCluster }) =>
+    inCluster && from < schema && schema <= to ? inCluster(from) : [],
+  );
 }

@@ -54,7 +54,10 @@ export async function raiseClusterSchema(
   const value = tables.schema.encode({ version: schema });
   const put = { request: { case: 'requestPut' as const, value: { key: schemaKey, value } } };
   const compare = wanted.map((key, i) => unchanged(key, found[i]));
-  const { succeeded } = await client.txn({ compare, success: [put, ...clusterSteps(current, schema)] }, { deadline });
+  const { succeeded } = await client.txn(
+    { compare, success: [put, ...clusterSteps(current, schema)] },
+    { deadline },
+  );
   return succeeded ? schema : undefined;
 }
 

@@ -38,7 +38,10 @@ const n2At = (address: string) => ({
 
 /** Starts a node that says who it is, and takes any piece. `isUnnamed`: it ignores the recipient, like another program. Returns its port. */
 async function startNode({ nodeId = 'n2', clusterId = 'c1', isUnnamed = false } = {}): Promise<number> {
-  const cluster = { peerAccess: accessWith('secret'), ...(!isUnnamed && { identity: { nodeId, clusterId } }) };
+  const cluster = {
+    peerAccess: accessWith('secret'),
+    ...(!isUnnamed && { identity: { nodeId, clusterId } }),
+  };
   const base = { limits: new RequestLimits(defaultLimits, Date.now), cluster } as unknown as ServerContext;
   const policy = isUnnamed ? uncheckedNode : clusterNode;
   const routes = [

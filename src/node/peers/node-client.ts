@@ -215,8 +215,7 @@ export class NodeClient {
     metadata.set(peerHeaders.cluster, clusterId);
     metadata.set(peerHeaders.node, nodeId);
     if (sender !== undefined) metadata.set(peerHeaders.sender, sender);
-    if (processToken !== undefined)
-      metadata.set(peerHeaders.processToken, processToken);
+    if (processToken !== undefined) metadata.set(peerHeaders.processToken, processToken);
     return metadata;
   }
 

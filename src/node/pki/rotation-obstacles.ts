@@ -57,7 +57,9 @@ export function findStartObstacle(
         'the cluster has fewer than three nodes, so restarting one would briefly interrupt the workspace',
       remedy: `Add nodes to avoid that. Otherwise the rotation starts within ${smallClusterMinutes} minutes. To start it now, run ${byHand}.`,
     };
-  const unrecorded = census.members.filter(({ publicKey }) => publicKey === undefined).map(({ name }) => name);
+  const unrecorded = census.members
+    .filter(({ publicKey }) => publicKey === undefined)
+    .map(({ name }) => name);
   if (unrecorded.length > 0)
     return {
       reason: 'it only starts automatically once every node has recorded its key',

@@ -17,7 +17,11 @@ const failing = (error: Error) => () => ({
 async function readWith(error: Error, cluster: object = {}) {
   const localChunks = { readHere: failing(error), readFromDisk: failing(new Error('only the disk')) };
   const server = {
-    cluster: { peerAccess: { admit: () => ({}), mayUseData: () => Promise.resolve(true) }, localChunks, ...cluster },
+    cluster: {
+      peerAccess: { admit: () => ({}), mayUseData: () => Promise.resolve(true) },
+      localChunks,
+      ...cluster,
+    },
   };
   const call = new RequestContext(server as unknown as ServerContext, 'Bearer s', undefined, () => '');
   const { items } = await readPiece.open(call, create(ReadPieceRequestSchema));

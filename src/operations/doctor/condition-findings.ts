@@ -51,7 +51,8 @@ export async function withConditions(
   if (known instanceof Unavailable) return [...probed];
   const keyOf = ({ code, nodeId = known.nodeId }: Finding): string => `${code} ${nodeId}`;
   const found = new Set(probed.filter(isProblem).map(keyOf));
-  const listed = known.conditions.map((one) => decodeCondition(one.nodeId, one))
+  const listed = known.conditions
+    .map((one) => decodeCondition(one.nodeId, one))
     .filter(({ id }) => checkOf(id) === check)
     .map((condition) => (condition.id === 'NODE_DOWN' ? nodeDown(condition, known) : findingOf(condition)))
     .filter((finding) => !found.has(keyOf(finding)));

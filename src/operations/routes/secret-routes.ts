@@ -47,9 +47,7 @@ async function rotateNodeSecrets({ server: { cluster }, signal }: Call): Promise
   const isReplaced = await secrets.rotate(signal);
   const { nodes } = await cluster.status();
   const unavailable = nodes.filter(({ health }) => health !== NodeHealth.HEALTHY).map(({ id }) => id);
-  const remaining: SecretItem[] = [
-    ...named('unavailable_nodes', unavailable),
-  ];
+  const remaining: SecretItem[] = [...named('unavailable_nodes', unavailable)];
   if (!isReplaced) remaining.push({ id: 'node_secrets' });
   if (authority?.step) remaining.push({ id: 'authority_rotation' });
   else if (authority) remaining.push({ id: authority.due ? 'authority_due' : 'authority' });

@@ -72,7 +72,12 @@ export async function finalizeUpgrade(
 }
 
 /** The other nodes need not be asked: a hold ends when the schema is above it. */
-async function finalizeCluster(config: Config, nodeId: string, first: UpgradeState, wanted: number): Promise<void> {
+async function finalizeCluster(
+  config: Config,
+  nodeId: string,
+  first: UpgradeState,
+  wanted: number,
+): Promise<void> {
   let state = first;
   for (let attempt = 0; attempt < attempts; attempt += 1) {
     if (!state.nodes)

@@ -44,9 +44,14 @@ export async function readUpgradeState(config: Config): Promise<UpgradeState> {
 }
 
 /** The nodes that keep the schema from being raised to `wanted`, even by `finalize`. */
-export function olderNodes({ schema, nodes = [] }: StoredState, wanted: number = newestSchema): NodeUpgrade[] {
+export function olderNodes(
+  { schema, nodes = [] }: StoredState,
+  wanted: number = newestSchema,
+): NodeUpgrade[] {
   // As in `raiseClusterSchema`, a program that cannot start on the data has no say.
-  return nodes.filter(({ supportedSchema = schema }) => schema <= supportedSchema && supportedSchema < wanted);
+  return nodes.filter(
+    ({ supportedSchema = schema }) => schema <= supportedSchema && supportedSchema < wanted,
+  );
 }
 
 export function folderProblem(serverData: string, cause: unknown): StartError {

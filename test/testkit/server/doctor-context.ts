@@ -4,7 +4,13 @@ import type { AddressInfo, Server } from 'node:net';
 import { create } from '@bufbuild/protobuf';
 import { pino } from 'pino';
 import { expect, onTestFinished } from 'vitest';
-import { ConditionSchema, GetStatusResponseSchema, NodeHealth, NodeRole, NodeSchema } from '../../../src/api/holdfast/v1/cluster_pb.js';
+import {
+  ConditionSchema,
+  GetStatusResponseSchema,
+  NodeHealth,
+  NodeRole,
+  NodeSchema,
+} from '../../../src/api/holdfast/v1/cluster_pb.js';
 import type { GetStatusResponse } from '../../../src/api/holdfast/v1/cluster_pb.js';
 import { readConfig } from '../../../src/config/config.js';
 import type { Config } from '../../../src/config/config.js';
@@ -78,7 +84,14 @@ function withList(status: GetStatusResponse, config: Config): GetStatusResponse 
     const { id, site, role, health, diverged } = node;
     const isSilent = health === NodeHealth.UNREACHABLE;
     const learner = role === NodeRole.LEARNER;
-    return { id, site, status: isSilent ? undefined : node, isSilent, learner, diverged: isSilent && diverged };
+    return {
+      id,
+      site,
+      status: isSilent ? undefined : node,
+      isSilent,
+      learner,
+      diverged: isSilent && diverged,
+    };
   });
   const view = { nodeId, members, underRepair: [], isRepairBlocked: false, hasJoined: true };
   const derived = [...nodes.flatMap(nodeConditions), ...(config.cluster ? clusterConditions(view) : [])];
@@ -115,7 +128,9 @@ export async function codesOf(
       ...changes.config,
     },
   };
-  const status = context.status.then((known) => (known instanceof Unavailable ? known : withList(known, context.config)));
+  const status = context.status.then((known) =>
+    known instanceof Unavailable ? known : withList(known, context.config),
+  );
   const findings = await withConditions(name, await check(context), { status });
   expect(findings).not.toEqual([]);
   return findings.filter(({ level }) => level !== 'ok').map(({ code }) => code);

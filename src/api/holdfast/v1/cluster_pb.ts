@@ -241,8 +241,7 @@ export type Node = Message<"holdfast.v1.Node"> & {
   space: SpaceLevel;
 
   /**
-   * Identifies the build. Nodes that run the same build have the same value. Empty if the node is unreachable or
-   * older than 0.2.0.
+   * Identifies the build. Nodes that run the same build have the same value. Empty if the node is unreachable.
    *
    * @generated from field: string build = 12;
    */
@@ -335,8 +334,7 @@ export type Node = Message<"holdfast.v1.Node"> & {
   site: string;
 
   /**
-   * Round-trip times to the other reachable nodes, sorted by ID. Empty for the first seconds after the node starts,
-   * and on version 0.3.0 or older.
+   * Round-trip times to the other reachable nodes, sorted by ID. Empty for the first seconds after the node starts.
    *
    * @generated from field: repeated holdfast.v1.RoundTrip round_trips = 25;
    */
@@ -351,16 +349,14 @@ export type Node = Message<"holdfast.v1.Node"> & {
   differingSettings: DifferingSetting[];
 
   /**
-   * The nodes that this node has compared its settings with. These are all reachable nodes that run a version newer
-   * than 0.3.0.
+   * The nodes that this node has compared its settings with. These are all reachable nodes.
    *
    * @generated from field: repeated string settings_compared_with = 27;
    */
   settingsComparedWith: string[];
 
   /**
-   * The health conditions that this node reports itself. GetStatusResponse.conditions has the complete list. Empty if
-   * the node runs 0.4.0 or older.
+   * The health conditions that this node reports itself. GetStatusResponse.conditions has the complete list.
    *
    * @generated from field: repeated holdfast.v1.Condition conditions = 28;
    */
@@ -381,8 +377,7 @@ export type Node = Message<"holdfast.v1.Node"> & {
   fitness: NodeFitness;
 
   /**
-   * The version of the node's time zone data, such as 2026c. Empty if the node is unreachable, and on version 0.5.0 and
-   * older.
+   * The version of the node's time zone data, such as 2026c. Empty if the node is unreachable.
    *
    * @generated from field: string time_zone_data = 31;
    */
@@ -557,8 +552,7 @@ export type PingResponse = Message<"holdfast.v1.PingResponse"> & {
   clusterId: string;
 
   /**
-   * The HOST:PORT of the gRPC ports, as in LoginResponse, for a client that knows only a web address. Always empty on
-   * version 0.4.0 and older.
+   * The HOST:PORT of the gRPC ports, as in LoginResponse, for a client that knows only a web address.
    *
    * @generated from field: repeated string servers = 4;
    */
@@ -715,7 +709,7 @@ export type GetStatusResponse = Message<"holdfast.v1.GetStatusResponse"> & {
   backupSchedule?: BackupSchedule | undefined;
 
   /**
-   * All conditions that this node knows of, causes first. Always empty on version 0.4.0 and older.
+   * All conditions that this node knows of, causes first.
    *
    * @generated from field: repeated holdfast.v1.Condition conditions = 15;
    */
@@ -939,7 +933,7 @@ export const NodeHealthSchema: GenEnum<NodeHealth> = /*@__PURE__*/
  */
 export enum NodeFitness {
   /**
-   * A single server, an unreachable node, or a node that runs 0.5.0 or older.
+   * A single server, or an unreachable node.
    *
    * @generated from enum value: NODE_FITNESS_UNSPECIFIED = 0;
    */
@@ -1036,7 +1030,7 @@ export const SpaceLevelSchema: GenEnum<SpaceLevel> = /*@__PURE__*/
  */
 export enum ClockState {
   /**
-   * The node is unreachable, or runs 0.3.0 or older.
+   * The node is unreachable.
    *
    * @generated from enum value: CLOCK_STATE_UNSPECIFIED = 0;
    */

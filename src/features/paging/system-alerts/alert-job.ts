@@ -56,21 +56,18 @@ export class AlertJob {
   ) {
     const { elapsed, logger } = parts.context;
     this.outages = new OutageMemory(options.nodeId, elapsed);
-    this.job = new SingletonJob(
-      parts,
-      {
-        name: 'system_alerts',
-        interval: (failures) => Math.min(interval * 2 ** failures, recheckInterval),
-        run: async () => this.round(),
-        onSkip: () => {
-          this.outages.observe(options.conditions);
-          this.pause();
-        },
-        onError: (err, failures) => {
-          if (failures % 20 === 1) logger.warn({ err }, 'could not post system alerts; will retry');
-        },
+    this.job = new SingletonJob(parts, {
+      name: 'system_alerts',
+      interval: (failures) => Math.min(interval * 2 ** failures, recheckInterval),
+      run: async () => this.round(),
+      onSkip: () => {
+        this.outages.observe(options.conditions);
+        this.pause();
       },
-    );
+      onError: (err, failures) => {
+        if (failures % 20 === 1) logger.warn({ err }, 'could not post system alerts; will retry');
+      },
+    });
   }
 
   /** The channel's own failures. Empty unless this node leads, and there is a problem to report. */

@@ -70,15 +70,12 @@ it.each([
   ['SKIPPED', 'copies', { checkingCopies: true }],
   ['SETTING_DIFFERS', 'settings', { differingSettings: [{ key: 'url', nodeIds: ['a'] }] }],
   ['SKIPPED', 'settings', { settingsComparedWith: [] }],
-] as const)(
-  "finds %s in another node's status (%#)",
-  async (code, name, node) => {
-    const check = checks[name];
-    expect(await codesOf(check, { status: threeNodes() }, name)).toEqual([]);
-    const codes = await codesOf(check, { status: threeNodes(node) }, name);
-    expect(codes.filter((one) => one !== 'NO_FAULT_TOLERANCE')).toEqual([code]);
-  },
-);
+] as const)("finds %s in another node's status (%#)", async (code, name, node) => {
+  const check = checks[name];
+  expect(await codesOf(check, { status: threeNodes() }, name)).toEqual([]);
+  const codes = await codesOf(check, { status: threeNodes(node) }, name);
+  expect(codes.filter((one) => one !== 'NO_FAULT_TOLERANCE')).toEqual([code]);
+});
 
 it('warns about two nodes', async () => {
   expect(await codesOf(checkServer, {}, 'server')).toEqual(['TWO_NODES']);

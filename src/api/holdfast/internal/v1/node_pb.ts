@@ -37,7 +37,7 @@ export type GetNodeRequest = Message<"holdfast.internal.v1.GetNodeRequest"> & {
   logEnd: boolean;
 
   /**
-   * With probe: asks only for the node's ID and readiness. Nodes up to 0.4.0 respond as to any probe.
+   * With probe: asks only for the node's ID and readiness.
    *
    * @generated from field: bool readiness = 3;
    */
@@ -563,7 +563,7 @@ export type ForwardedCommit = Message<"holdfast.internal.v1.ForwardedCommit"> & 
   writes: KeyWrite[];
 
   /**
-   * It may wait briefly for other commits. Nodes up to 0.5.0 ignore this.
+   * It may wait briefly for other commits.
    *
    * @generated from field: bool can_wait = 5;
    */
@@ -1063,7 +1063,7 @@ export type GetCandidacyResponse = Message<"holdfast.internal.v1.GetCandidacyRes
   lastMove?: LastMove | undefined;
 
   /**
-   * Milliseconds for each kind of work in src/node/leadership/vitals.ts. Nodes up to 0.5.0 lack this and all below.
+   * Milliseconds for each kind of work in src/node/leadership/vitals.ts.
    *
    * @generated from field: map<string, double> vitals = 5;
    */
@@ -1446,7 +1446,7 @@ export const OperationStatusSchema: GenEnum<OperationStatus> = /*@__PURE__*/
 
 /**
  * Each request names its recipient in the metadata holdfast-cluster and holdfast-node. Any other node refuses it with
- * WRONG_NODE, and the right one repeats holdfast-node in its response. Nodes up to 0.3.0 do neither.
+ * WRONG_NODE, and the right one repeats holdfast-node in its response.
  *
  * @generated from service holdfast.internal.v1.NodeService
  */
@@ -1472,7 +1472,7 @@ export const NodeService: GenService<{
     output: typeof ShareLiveResponseSchema;
   },
   /**
-   * Like ShareLive, on one stream. The caller waits for the first response. Nodes up to 0.5.0 lack it.
+   * Like ShareLive, on one stream. The caller waits for the first response.
    *
    * @generated from rpc holdfast.internal.v1.NodeService.StreamLive
    */
@@ -1523,7 +1523,7 @@ export const NodeService: GenService<{
     output: typeof RemovePiecesResponseSchema;
   },
   /**
-   * Reads rows from this node's own database, and says whether they are intact. Nodes up to 0.5.0 lack it.
+   * Reads rows from this node's own database, and says whether they are intact.
    *
    * @generated from rpc holdfast.internal.v1.NodeService.CheckRows
    */

@@ -288,7 +288,7 @@ export type FileInfo = {
   /** Number of bytes that the servers have. Equal to `size` once the file is complete. */
   readonly storedBytes: number;
   readonly complete: boolean;
-  /** Missing for an ordinary file. With a kind, `name` is made up for older clients. */
+  /** Missing for an ordinary file. With a kind, `name` is made up from it. */
   readonly kind?: FileKind;
 };
 
@@ -342,7 +342,7 @@ export type Message = {
   readonly alsoToGroup?: true;
   /** The title of the thread that this message begins. */
   readonly title?: string;
-  /** A poll or a call. `text` says the same, and `reactions` includes a poll's votes, for older clients. */
+  /** A poll or a call. `text` says the same, and `reactions` includes a poll's votes, for programs that read only those. */
   readonly content?: Content;
   /** Only on servers, in an encrypted conversation. `text` is a notice then. */
   readonly ciphertext?: string;

@@ -292,12 +292,3 @@ describe('single sign-on', () => {
     expect(await finish('ben', mail.linkTo('b@x.org'))).toMatchObject({ account: { username: 'ben' } });
   });
 });
-
-it('skips the guests of a list for a client that would invite them as members', async () => {
-  const { chat } = await start();
-  const list = Buffer.from('email,userType\njo@x.org,Guest\nann@x.org,Member');
-  expect(await chat.emailInvitations.readList(operator, list, { knowsGuests: false })).toMatchObject({
-    people: [{ address: 'ann@x.org' }],
-    skipped: [{ line: 2, text: 'Guest (update the app to invite guests): jo@x.org' }],
-  });
-});

@@ -115,15 +115,6 @@ it('discards a planned change only on request', async () => {
   expect([await who(effectiveTime), (await get()).planned, await pastRows()]).toEqual(['ann', undefined, 0]);
 });
 
-it("refuses a released client's edit that would drop options", async () => {
-  const { schedules, edit } = await start();
-  const released = { knowsLayerOptions: false };
-  await schedules.update(operator, withPeople('ops'), 1, released);
-  await edit({ ...primary, layers: [{ ...layer, end: '2030-01-01T00:00' }] });
-  await expectRefusal(schedules.update(operator, primary, 3, released), 'SCHEDULE_CLIENT_OUTDATED');
-  await edit(primary);
-});
-
 it('keeps the past when an account is disabled or deleted, and when a team changes', async () => {
   const { chat, overrides, clock, who, edit, get, watch, ann } = await start();
   await edit({ ...primary, layers: ['ops', 'ann'].map((name) => ({ ...layer, people: [name] })) });

@@ -254,22 +254,12 @@ describe('a stored policy', () => {
     await expectRefusal(setPolicy({ steps: [{ ...next, nextIn: ['none'] }] }), 'TEAM_NOT_FOUND');
   });
 
-  it('loses nothing to a released client, and hides schedules from guests', async () => {
+  it('keeps the fields that a request leaves out, and hides schedules from guests', async () => {
     const { chat, ann, id, setPolicy } = await start();
     const policies = chat.escalationPolicies;
     const overWire = (policy: EscalationPolicy) =>
       decodePolicy(create(EscalationPolicySchema, encodePolicy(policy)));
     expect(overWire(await setPolicy(whole))).toEqual(whole);
-    const released = {
-      senders: 'admins',
-      repeatSeconds: 3_600,
-      steps: [catNow, { ...step, people: [] }],
-    } as const;
-    expect(await policies.set(ann, id, released, false)).toEqual({ ...whole, senders: 'admins' });
-    await expectRefusal(
-      policies.set(ann, id, { ...released, steps: [catNow] }, false),
-      'ESCALATION_CLIENT_OUTDATED',
-    );
     expect((await policies.get({ ...ann, guest: true }, id)).steps[1]).toEqual({
       ...step,
       people: [],

@@ -150,16 +150,16 @@ it('refuses bad settings', async () => {
   await expectRefusal(edit({ steps: [step, step] }), 'ESCALATION_POLICY_INVALID');
 });
 
-it('keeps its channels when a released client saves them, and is hidden from guests', async () => {
+it('keeps its channels when a request sends their rules back, and is hidden from guests', async () => {
   const { chat, ann, id, setPolicy } = await start({ steps: [now('eve')], repeats: 2 });
   const policies = chat.escalationPolicies;
-  const released = {
+  const sentBack = {
     senders: 'admins',
     repeatSeconds: 3_600,
     pageAgainSeconds: 0,
     steps: [now('eve')],
   } as const;
-  expect(await policies.set(ann, id, released, false)).toMatchObject({
+  expect(await policies.set(ann, id, sentBack)).toMatchObject({
     senders: 'admins',
     shared: 'production',
     repeats: 2,
@@ -170,12 +170,12 @@ it('keeps its channels when a released client saves them, and is hidden from gue
     { repeatSeconds: 60 },
     { pageAgainSeconds: 60 },
   ])
-    await expectRefusal(policies.set(ann, id, { ...released, ...change }, false), 'ESCALATION_POLICY_SHARED');
+    await expectRefusal(policies.set(ann, id, { ...sentBack, ...change }), 'ESCALATION_POLICY_SHARED');
   const guest = { ...ann, guest: true } as const;
   const seen = [await policies.get(guest, id), await chat.policyPreviews.get(guest, id)];
   expect(JSON.stringify(seen)).not.toMatch(/\beve\b|production/);
   await expectRefusal(
-    policies.set(guest, id, { ...released, steps: [], shared: '' }),
+    policies.set(guest, id, { ...sentBack, steps: [], shared: '' }),
     'ESCALATION_TEAMS_DENIED',
   );
   await expectRefusal(chat.policyPreviews.get(guest, id, 'production'), 'ESCALATION_TEAMS_DENIED');

@@ -52,10 +52,7 @@ async function sampleLines(): Promise<readonly Line[]> {
   const settings = { name: 'primary', timeZone: 'Europe/Berlin', layers, owners: [] };
   await chat.onCall.schedules.create(actorOf(ann), settings);
   const effectiveTime = Date.parse('2024-01-01');
-  await chat.onCall.schedules.update(actorOf(ann), { ...settings, layers: [layer] }, 1, {
-    effectiveTime,
-    knowsLayerOptions: true,
-  });
+  await chat.onCall.schedules.update(actorOf(ann), { ...settings, layers: [layer] }, 1, { effectiveTime });
   const rules = {
     repeatSeconds: 60,
     steps: [{ ...step, teams: ['primary'] }],

@@ -60,7 +60,7 @@ export function unreadFromAfter(
   return seq >= readSeq ? 0 : Math.max(unreadFrom, seq + 1);
 }
 
-/** `markedUnread` makes older clients send their read cursor when the conversation is opened, which ends the mark. */
+/** `markedUnread` makes clients send their read cursor when the conversation is opened, which ends the mark. */
 export function markFromOf({
   unreadFrom,
   markVersion,

@@ -1,4 +1,4 @@
-// Writes typed content as the texts, reactions and file names that clients of 0.3 understand.
+// Writes typed content as the texts, reactions and file names that stand for it in the API and in storage.
 import type { Call, ContentInput, PollInput } from './content.js';
 import { maxLevel } from './file-kind.js';
 import type { FileKind } from './file-kind.js';

@@ -59,7 +59,7 @@ export function tokenOf({ authorization, generation }: RequestContext): string {
   if (authorization === undefined || authorization === '') throw new ChatError('TOKEN_MISSING');
   const token = tokenIn(authorization);
   if (token === undefined) throw new ChatError('TOKEN_MALFORMED');
-  // To a client that has seen a rewind, TOKEN_MALFORMED means that the server does not know its scheme.
+  // After a rewind, clients of 0.6.0 send the scheme `Holdfast`, and take TOKEN_MALFORMED for a superseded server.
   if (generation && !isSessionToken(token)) throw new ChatError('SESSION_ENDED');
   return token;
 }

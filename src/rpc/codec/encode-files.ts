@@ -14,7 +14,7 @@ export function encodeFile({
     ...file,
     size: BigInt(size),
     storedBytes: BigInt(storedBytes),
-    // Without the empty kind, clients would go by the name, as they must with nodes of 0.3.
+    // Without the empty kind, clients of 0.6.0 would go by the name.
     kind: kind ? encodeFileKind(kind) : legacyFileKind({ ...file, size }) && {},
   };
 }

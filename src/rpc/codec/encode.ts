@@ -86,7 +86,7 @@ export function encodeMessage(message: Message): MessageInitShape<typeof Message
     pinned: message.pinned ?? false,
     files: files?.map(encodeFile) ?? [],
     withoutText: message.withoutText ?? false,
-    // Clients of 0.4.0 would hide a reply with `threadSeq`, and have no way to open its thread.
+    // A client that shows threads only in channels would hide a reply with `threadSeq`.
     threadSeq: isInDirectThread ? 0n : BigInt(threadSeq),
     directThreadSeq: isInDirectThread ? BigInt(threadSeq) : 0n,
     alsoToGroup: message.alsoToGroup ?? false,
@@ -125,7 +125,7 @@ export function encodeConversation(conversation: Conversation): MessageInitShape
     blocked,
     ...(lastMessage && { lastMessage: encodeMessage(lastMessage) }),
     ...(group && encodeGroup(group)),
-    // Older clients then offer no message box, and so never send a text or a draft unencrypted.
+    // Clients without encryption then offer no message box, and so never send a text or a draft unencrypted.
     ...(isEncrypted(id) && { readOnly: true, acceptsEncrypted: !group?.readOnly }),
     ...(threadCounts && { threadCounts }),
     ...(notifications && encodeNotifications(notifications)),

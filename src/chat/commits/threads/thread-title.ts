@@ -14,7 +14,7 @@ export function checkedTitle(given = ''): string {
   return title;
 }
 
-/** A title for a message that has none, in a group with topics. Released clients and bots can't give one. */
+/** A title for a message that has none, in a group with topics. Webhooks and many bots give none. */
 export function titleFrom({ text, files }: Pick<MessageRecord, 'text' | 'files'>): string {
   const name = files.map(toFile).find(({ kind }) => !kind)?.name ?? '';
   const words = Array.from(firstWords((text ?? '') || name, takenLength + 1));

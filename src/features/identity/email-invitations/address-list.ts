@@ -28,18 +28,15 @@ const maxWords = 8 * invitationLimits.people;
 const maxCellLength = 1_000;
 const maxShownLength = 120;
 
-/**
- * Throws ADDRESS_LIST_UNREADABLE, ADDRESS_LIST_MALFORMED or ADDRESS_LIST_TOO_LONG. `knowsGuests`: false skips guests, for a
- * client that would invite them as members.
- */
-export function readAddressList(bytes: Buffer, { knowsGuests = true } = {}): AddressList {
+/** Throws ADDRESS_LIST_UNREADABLE, ADDRESS_LIST_MALFORMED or ADDRESS_LIST_TOO_LONG. */
+export function readAddressList(bytes: Buffer): AddressList {
   if (bytes.length > invitationLimits.bytes) throw new ChatError(invitationReasons.ADDRESS_LIST_TOO_LONG);
   const text = orRefuse(invitationReasons.ADDRESS_LIST_UNREADABLE, () => tidy(listText(bytes).text))
     // Copying from a web page or a mail program adds invisible characters.
     .replaceAll(/[\p{Bidi_Control}\u200b\u2060\ufeff]/gu, '');
   requireFewer(text.trimEnd(), /\n/, maxLines);
   const lines = text.split('\n').map((one, i) => ({ line: i + 1, text: one }));
-  const { entries, ignored } = readTable(text, lines, knowsGuests) ?? readText(lines, knowsGuests);
+  const { entries, ignored } = readTable(text, lines) ?? readText(lines);
   if (entries.length > invitationLimits.people) throw new ChatError(invitationReasons.ADDRESS_LIST_TOO_LONG);
   return {
     people: entries.filter((one) => 'address' in one),
@@ -61,14 +58,14 @@ function orRefuse<T>(reason: (typeof invitationReasons)[keyof typeof invitationR
   }
 }
 
-function readText(lines: readonly Line[], knowsGuests: boolean): Found {
+function readText(lines: readonly Line[]): Found {
   requireFewer(lines.map(({ text }) => text).join('\n'), /[\s,;@]+/, maxWords);
   const { tables, rest } = readUntitledTables(lines);
   const listed = rest.flatMap(({ line, text }) =>
     readLine(text, line).map((entry) => withDoubt(entry, line)),
   );
   const rows = tables.flatMap(({ people }) =>
-    people.map((row) => ({ line: row.line, entry: entryOf(row, knowsGuests) })),
+    people.map((row) => ({ line: row.line, entry: entryOf(row) })),
   );
   // A row without an address doesn't show where its columns belong.
   const ignored = tables.flatMap((table) => (table.columns.address.length > 0 ? table.ignored : []));
@@ -93,7 +90,7 @@ function withDoubt(entry: Entry, line: number): { readonly line: number; readonl
 }
 
 /** Undefined unless a row has titles. */
-function readTable(text: string, lines: readonly Line[], knowsGuests: boolean): Found | undefined {
+function readTable(text: string, lines: readonly Line[]): Found | undefined {
   const firstAddress = lines.find((one) => one.text.includes('@'))?.line ?? Infinity;
   // Below an address, a single word such as "email" is no title.
   const isTop = ({ line, known, cells }: Head) =>
@@ -117,9 +114,8 @@ function readTable(text: string, lines: readonly Line[], knowsGuests: boolean): 
   if (head.cells.length === 1)
     return readText(
       [...above, ...lines.slice(head.line).filter((one) => one.text !== lines[head.line - 1]?.text)],
-      knowsGuests,
     );
-  const before = readText(above, knowsGuests);
+  const before = readText(above);
   const passwords = columns.password.map((i) => ({ number: i + 1, title: head.cells[i] ?? '', example: '' }));
   const roles = new Set(people.map(({ role }) => role).filter(isUnknownRole));
   const withRole = (row: PersonRow): PersonRow =>
@@ -131,7 +127,7 @@ function readTable(text: string, lines: readonly Line[], knowsGuests: boolean): 
         }
       : row;
   return {
-    entries: [...before.entries, ...people.map((row) => entryOf(withRole(row), knowsGuests))],
+    entries: [...before.entries, ...people.map((row) => entryOf(withRole(row)))],
     ignored: [...before.ignored, ...ignored, ...passwords],
   };
 }
@@ -144,7 +140,6 @@ function isUnknownRole(role: string): boolean {
 
 function entryOf(
   { line, cells, displayName, standing, status, guest, ...row }: PersonRow,
-  knowsGuests: boolean,
 ): Entry {
   // Google separates a contact's addresses like this.
   const [cell = ''] = row.address.split(':::');
@@ -161,9 +156,6 @@ function entryOf(
   );
   if (standing === 'gone') return { ...skipped(line, who, 'inactive'), status };
   if (!found) return skipped(line, who, cell === '' ? 'noAddress' : 'invalidAddress');
-  // Such a client can't show the reason, so the text has it.
-  if (guest && !knowsGuests)
-    return skipped(line, `Guest (update the app to invite guests): ${who}`, 'unknownStatus');
   const person = { address: found.address, name, username, ...(guest && { guest }) };
   return standing === 'present' ? person : { ...skipped(line, who, 'unknownStatus'), status, person };
 }

@@ -52,10 +52,9 @@ type Common = Pick<InviteeRecord, 'inviter' | 'language' | 'groups' | 'role'>;
 export class EmailInvitations {
   constructor(private readonly parts: Dependencies) {}
 
-  /** `knowsGuests`: false for a client that would drop each person's `guest`. */
-  async readList(actor: Actor, content: Uint8Array, { knowsGuests = true } = {}): Promise<AddressList> {
+  async readList(actor: Actor, content: Uint8Array): Promise<AddressList> {
     await requireAdministrator(this.parts.context.store, actor);
-    return readAddressList(Buffer.from(content), { knowsGuests });
+    return readAddressList(Buffer.from(content));
   }
 
   /** Throws ADDRESS_LIST_TOO_LONG, MAIL_OFF, UPGRADE_UNFINISHED or an error about a group. */

@@ -20,11 +20,10 @@ const { method } = EmailInvitationService;
 const ordinaryAdmin = { ...admin, priority: 'ordinary' } as const;
 
 export const emailInvitationRoutes: Routes<Services> = [
-  unary(method.readAddressList, 'long', ordinaryAdmin, async (call, { content, knowsGuests }, actor) => {
-    const { people, skipped, ignoredColumns } = await call.chat.emailInvitations.readList(actor, content, {
-      knowsGuests,
-    });
+  unary(method.readAddressList, 'long', ordinaryAdmin, async (call, { content }, actor) => {
+    const { people, skipped, ignoredColumns } = await call.chat.emailInvitations.readList(actor, content);
     return {
+      // Clients of 0.6.0 refuse a list with guests without it.
       knowsGuests: true,
       people: [...people],
       ignoredColumns: [...ignoredColumns],

@@ -103,7 +103,6 @@ export async function readPersonKeys(
       devices: records.map(publicKeysOf),
       signature: signatures[i]?.record.signature ?? '',
       formerDevices: keys.deviceCount - keys.devices.length,
-      // Without devices, clients of 0.5.0 also stop sharing keys.
       ...(keys.isDisabled && { disabled: true, devices: [] }),
     };
     // This tells the reader's devices that another one has changed whom they trust.

@@ -173,7 +173,7 @@ export class ActivityReader {
     return hits.flatMap((hit) => items.get(hit) ?? []);
   }
 
-  /** An alert is listed as a mention, because older clients leave out kinds that they don't know. */
+  /** An alert is listed as a mention. */
   private async markAlerted(urgent: readonly Examined[]): Promise<void> {
     const lists = await read(
       this.store,

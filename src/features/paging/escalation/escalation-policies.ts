@@ -28,7 +28,6 @@ type Request = {
   readonly caller: Caller;
   readonly access: GroupAccess;
   readonly policy: EscalationPolicy;
-  readonly knowsNextIn: boolean;
 };
 
 /** What a request saves: the channel's own rules, or a link to a shared policy. `saved`: the row that it replaces. */
@@ -50,15 +49,11 @@ export class EscalationPolicies {
     return this.view(caller, access, await readPolicy(context.store, groupId));
   }
 
-  /**
-   * `knowsNextIn`: false for a client that would drop the field. Throws MEMBER_NOT_FOUND, TEAM_NOT_FOUND, HOOK_NOT_FOUND or one
-   * of `escalationReasons`.
-   */
+  /** Throws MEMBER_NOT_FOUND, TEAM_NOT_FOUND, HOOK_NOT_FOUND or one of `escalationReasons`. */
   async set(
     caller: Caller,
     groupId: string,
     policy: EscalationPolicy,
-    knowsNextIn = true,
   ): Promise<EscalationPolicy> {
     const { context, accesses, usernames, writers, escalationHooks } = this.dependencies;
     const { store } = context;
@@ -70,7 +65,7 @@ export class EscalationPolicies {
       (caller.guest && isHiddenFromGuests(policy))
     )
       throw new ChatError(escalationReasons.ESCALATION_TEAMS_DENIED);
-    const request = { caller, access, policy, knowsNextIn };
+    const request = { caller, access, policy };
     let decision = await this.decide(request);
     const steps = decision.rules?.steps ?? [];
     await requireTeams(store, steps, context.now());
@@ -116,8 +111,8 @@ export class EscalationPolicies {
     return afterCommit(async () => this.view(caller, access, await resolvePolicy(store, stored)));
   }
 
-  /** Older clients send a policy back without the fields that they don't know. Those are kept, or the request is refused. */
-  private async decide({ caller, access, policy, knowsNextIn }: Request): Promise<Decision> {
+  /** The optional fields that a request leaves out keep their values. */
+  private async decide({ caller, access, policy }: Request): Promise<Decision> {
     const { store } = this.dependencies.context;
     const saved: PolicyRecord =
       (await readRow(store, tables.escalationPolicy.at(access.id)))?.record ?? defaultPolicy;
@@ -130,18 +125,12 @@ export class EscalationPolicies {
       const isChoice = policy.shared !== undefined && policy.steps.length === 0;
       if (
         !isChoice &&
-        !isUnchanged(policy, await this.view(caller, access, { ...saved, ...rules }), knowsNextIn)
+        !isUnchanged(policy, await this.view(caller, access, { ...saved, ...rules }))
       )
         throw new ChatError(escalationReasons.ESCALATION_POLICY_SHARED, { about: rules.shared });
       return { saved, shared: rules.shared };
     }
-    let { steps } = policy;
-    if (!knowsNextIn && !steps.some(({ nextIn }) => nextIn) && current.steps.some(({ nextIn }) => nextIn)) {
-      const shown = (await this.view(caller, access, current)).steps;
-      if (!areSameSteps(steps, shown, false))
-        throw new ChatError(escalationReasons.ESCALATION_CLIENT_OUTDATED);
-      steps = shown;
-    }
+    const { steps } = policy;
     const rules = checkedRules({
       repeatSeconds: policy.repeatSeconds,
       steps,
@@ -203,20 +192,12 @@ function isHiddenFromGuests({ steps, shared }: EscalationPolicy | PolicyRecord):
 }
 
 /** Whether a request only sends back the rules that the client has read. */
-function isUnchanged(given: EscalationPolicy, shown: EscalationPolicy, withNextIn: boolean): boolean {
+function isUnchanged(given: EscalationPolicy, shown: EscalationPolicy): boolean {
   const fields = ['repeatSeconds', 'pageAgainSeconds', 'repeats'] as const;
   return (
     fields.every((field) => given[field] === undefined || given[field] === (shown[field] ?? 0)) &&
     (!shown.repeats || [undefined, shown.repeatAfterSeconds].includes(given.repeatAfterSeconds)) &&
-    areSameSteps(given.steps, shown.steps, withNextIn || given.steps.some(({ nextIn }) => nextIn))
+    isDeepStrictEqual(given.steps.map(normalized), shown.steps.map(normalized))
   );
 }
 
-function areSameSteps(
-  given: readonly EscalationStep[],
-  shown: readonly EscalationStep[],
-  withNextIn: boolean,
-): boolean {
-  const comparable = (step: EscalationStep) => normalized(withNextIn ? step : { ...step, nextIn: [] });
-  return isDeepStrictEqual(given.map(comparable), shown.map(comparable));
-}

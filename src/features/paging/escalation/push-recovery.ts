@@ -85,7 +85,7 @@ function recoveryTimeOf({ content, sender }: Message): Time {
   return isRecovered && isBot(sender) ? (content.endTime ?? -Infinity) : -Infinity;
 }
 
-/** It has the form of a notice, so that older service workers show `sender` above `text`. */
+/** It has the form of a notice, for which service workers show `sender` above `text`. */
 function payloadOf(
   conversationId: string,
   title: string | undefined,

@@ -17,10 +17,6 @@ export const escalationReasons = defineReasons({
     'INVALID_ARGUMENT',
     'Only an on-call schedule has a next person. Choose a schedule instead of this team.',
   ],
-  ESCALATION_CLIENT_OUTDATED: [
-    'FAILED_PRECONDITION',
-    "This policy pages the next person in a schedule, which this version of the app can't edit. Reload or update the app.",
-  ],
   ESCALATION_POLICY_SHARED: [
     'FAILED_PRECONDITION',
     "This channel uses a shared policy. Edit the shared policy, or give the channel its own. If you don't see these options, reload or update the app.",

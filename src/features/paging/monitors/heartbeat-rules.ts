@@ -111,7 +111,7 @@ export function afterLateCall(
 /** Throws HEARTBEAT_CRON_INVALID. */
 export function scheduleAfter(before: Schedule, change: HeartbeatChange): Schedule {
   const { periodSeconds = before.periodSeconds, timeZone = before.timeZone } = change;
-  // Clients that know no cron lines send the period back unchanged.
+  // Only a changed period replaces the cron line.
   const line = change.cron ?? (periodSeconds === before.periodSeconds ? before.cron : '');
   const cron = line.trim().replace(/\s+/g, ' ');
   if (cron === '') return { periodSeconds, cron, timeZone: '' };

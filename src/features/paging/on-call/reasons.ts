@@ -32,10 +32,6 @@ export const onCallReasons = defineReasons({
     'FAILED_PRECONDITION',
     'This schedule already has a planned change. Replace or cancel that change first, or use an override.',
   ],
-  SCHEDULE_CLIENT_OUTDATED: [
-    'FAILED_PRECONDITION',
-    "This schedule has options that this app doesn't know, and saving would remove them. Reload or update the app.",
-  ],
   SCHEDULE_RESTRICTIONS_INVALID: [
     'INVALID_ARGUMENT',
     'A layer can have up to 28 restrictions. Each must start and end at different times of the week.',

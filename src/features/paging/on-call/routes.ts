@@ -124,11 +124,10 @@ export const onCallRoutes: Routes<Services> = [
   ),
 
   unary(method.updateSchedule, 'change', { ...editor, onCallTokens: true }, async (call, request, actor) => {
-    const { settings, version, knowsLayerOptions } = request;
-    const options = { ...decodeTiming(request), knowsLayerOptions };
+    const { settings, version } = request;
     return {
       calendar: encodeCalendar(
-        await call.chat.onCall.schedules.update(actor, decodeSettings(settings), version, options),
+        await call.chat.onCall.schedules.update(actor, decodeSettings(settings), version, decodeTiming(request)),
       ),
     };
   }),

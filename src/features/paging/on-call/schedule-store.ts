@@ -15,7 +15,7 @@ import { deleteRows, transact } from '../../../chat/store-access/transaction.js'
 import { recordAt } from '../../../chat/tables/schedule-tables.js';
 import type { StoredLayer } from '../../../chat/tables/schedule-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { hasLayerOptions, scheduleLimits } from '../../../model/content/on-call.js';
+import { scheduleLimits } from '../../../model/content/on-call.js';
 import type { EditTiming, ScheduleCalendar, ScheduleSettings } from '../../../model/content/on-call.js';
 import { adminTables } from '../../workspace/admin/tables.js';
 import { putNotice } from './change-notices.js';
@@ -79,23 +79,17 @@ export class ScheduleStore {
     return afterCommit(async () => views.calendar(actor, after));
   }
 
-  /**
-   * Replaces the settings, and keeps the overrides. Throws SCHEDULE_CHANGED unless the schedule has this version.
-   * `knowsLayerOptions`: false for a client that would drop them without knowing.
-   */
+  /** Replaces the settings, and keeps the overrides. Throws SCHEDULE_CHANGED unless the schedule has this version. */
   async update(
     actor: Actor,
     settings: ScheduleSettings,
     version: number,
-    { knowsLayerOptions = true, ...timing }: EditTiming & { readonly knowsLayerOptions?: boolean } = {},
+    timing: EditTiming = {},
   ): Promise<ScheduleCalendar> {
     const { context, changes, views } = this.parts;
     const { after } = await changes.change(actor, settings.name, 'mayEdit', async (before, now) => {
       const current = recordAt(before.schedule, now);
       if (current.version !== version) throw new ChatError(onCallReasons.SCHEDULE_CHANGED);
-      const hasOptions = current.layers.some(([, , , , options]) => options);
-      if (hasOptions && !knowsLayerOptions && !settings.layers.some(hasLayerOptions))
-        throw new ChatError(onCallReasons.SCHEDULE_CLIENT_OUTDATED);
       const { after, changeTimes, conflicts } = await editOf(context, before, settings, timing, now);
       if (conflicts) throw new ChatError(onCallReasons.SCHEDULE_CHANGE_PLANNED);
       return {

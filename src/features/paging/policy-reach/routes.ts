@@ -36,7 +36,6 @@ export const policyReachRoutes: Routes<Services> = [
         caller,
         conversationId,
         decodePolicy(policy),
-        request.knowsNextIn,
       );
       const reach = await afterCommit(async () => call.chat.policyPreviews.get(caller, conversationId));
       return { policy: encodePolicy(stored), reach: encodePolicyReach(reach) };

@@ -68,7 +68,6 @@ export class DraftFolder {
     const { conversationId } = target;
     const name = conversationId ?? `with.${target.username.toLowerCase()}`;
     if (!/^[A-Za-z0-9._-]+$/.test(name)) throw new StateError(`${name} is not a conversation ID`);
-    // Version 0.4 would sync the draft to the servers, but reads only `.txt`.
     return join(this.folder, `${name}.${isEncrypted(conversationId) ? 'encrypted' : 'txt'}`);
   }
 }

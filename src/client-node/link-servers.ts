@@ -27,6 +27,6 @@ export async function findServersOf(
     // Behind a proxy, a server may list `localhost`, which here is another machine.
     .filter((server) => parseServer(server) && (isLocal(origin.host) || !isLocal(server)))
     .map((server) => `${origin.protocol}//${server}`);
-  // Older servers list none, and most of them use the default port.
+  // Without a usable address, the default port is the best guess.
   return found.length > 0 ? found : [`${origin.protocol}//${origin.hostname}`];
 }

@@ -76,7 +76,7 @@ it('keeps the thread of an answer that waits, and a title', async () => {
   expect(await new OutboxFolder(folder, 'account').load()).toEqual([answer]);
 });
 
-it('keeps a change where version 0.3 does not take it for a message', async () => {
+it('keeps a change in a file with an ending of its own', async () => {
   const folder = await temporaryFolder();
   const storage = new OutboxFolder(folder, 'account');
   await storage.put({ ...record, change: { kind: 'edit', conversationId: 'c', seq: 1, text: 'new' } });

@@ -1,7 +1,7 @@
 import { rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { needsNewClient } from '../client/outbox/outbox-storage.js';
+import { isFiledAsChange } from '../client/outbox/outbox-storage.js';
 import type { OutboxRecord, OutboxStorage } from '../client/outbox/outbox-storage.js';
 import { isFound } from '../client/rules/conversation-names.js';
 import { isEncrypted } from '../model/content/encryption.js';
@@ -99,10 +99,6 @@ const recordSchema = z.object({
 
 const fileSchema = z.object({ version: z.literal(1), record: recordSchema });
 
-/**
- * Version 0.3 takes every `.json` file for an ordinary new message. Version 0.4 also reads `.change`, and would send the text
- * for an encrypted conversation unencrypted.
- */
 const endings = { message: '.json', change: '.change', encrypted: '.encrypted' };
 const kinds = ['encrypted', 'message', 'change'] as const;
 /** Milliseconds after which an unfinished file counts as abandoned. */
@@ -161,7 +157,7 @@ export class OutboxFolder implements OutboxStorage {
     // Programs without groups then report a username that does not exist, instead of a damaged file.
     const stored = isFound(target) ? target : { ...target, username: target.group };
     const text = JSON.stringify({ version: 1, record: { ...record, target: stored } }, null, 2);
-    const usual = needsNewClient(record) ? 'change' : 'message';
+    const usual = isFiledAsChange(record) ? 'change' : 'message';
     const isHidden = await this.mayBeEncrypted(record);
     await writePrivateFile(this.path(record.key, isHidden ? 'encrypted' : usual), `${text}\n`);
     if (isHidden) await this.removeAs(record.key, usual);

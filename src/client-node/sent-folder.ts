@@ -90,7 +90,6 @@ export class SentFolder implements SentStorage {
   }
 
   private path(key: SentKey): string {
-    // Version 0.4 would resend a lost message unencrypted, but reads only `.json`.
     const ending = isEncrypted(key.conversationId) ? 'encrypted' : 'json';
     return join(this.folder, `${encodeURIComponent(sentName(key))}.${ending}`);
   }

@@ -529,8 +529,9 @@ export class ChatClient extends ServiceClient {
     };
     const reply = await this.repeat(messages.sendMessage, query, options);
     const message = decodeMessage(requiredField(reply.message));
+    // For a repeated ID, the servers compare only the text, and return the ordinary message that has it.
     const isUrgent = request.content?.type === 'urgent' && !forward && !message.deleted;
-    if (isUrgent && message.content?.type !== 'urgent') throw ClientError.urgencyLost();
+    if (isUrgent && message.content?.type !== 'urgent') throw ClientError.idReused();
     return message;
   }
 

@@ -12,7 +12,7 @@ export type ClientReason =
   | 'CONNECTION_LOST'
   /** Client and server do not agree on TLS, or the certificate is not trusted. Nothing was done. */
   | 'TLS_FAILED'
-  /** The server does not know the call: it is older, or not a Holdfast server. */
+  /** Something other than a Holdfast server has responded that it does not know the call, such as a proxy. */
   | 'UNIMPLEMENTED'
   /** Several of the user's groups have this title. */
   | 'GROUP_AMBIGUOUS'
@@ -20,8 +20,6 @@ export type ClientReason =
   | 'FILE_UNUSABLE'
   /** The request names a message by a number from before a rewind. Nothing was done. */
   | 'MESSAGE_REWOUND'
-  /** An old server has stored an urgent message as an ordinary one. */
-  | 'URGENCY_LOST'
   /** The storage of the outbox cannot be written. The outbox tries again later. */
   | 'OUTBOX_FAILED'
   /** A later step of an operation on an incident has failed. The error is a `PartlyDone`. */
@@ -147,10 +145,9 @@ export class ClientError extends Error {
     return new ClientError(Code.FailedPrecondition, 'MESSAGE_REWOUND', message);
   }
 
-  static urgencyLost(): ClientError {
-    const message =
-      "Your message was sent, but not as urgent, because this server's version doesn't support urgent messages. Contact the recipients another way.";
-    return new ClientError(Code.FailedPrecondition, 'URGENCY_LOST', message);
+  static idReused(): ClientError {
+    const message = 'This ID was already used for a different message in this conversation. Use a new ID.';
+    return new ClientError(Code.AlreadyExists, 'CLIENT_MESSAGE_ID_REUSED', message);
   }
 
   static ofConnection(reason: keyof typeof sentences, cause?: unknown): ClientError {

@@ -1,6 +1,5 @@
-import { Code } from '@connectrpc/connect';
 import { expect, it } from 'vitest';
-import { failoverTo, hang, refusal } from '../../test/testkit/client/scripted-servers.js';
+import { failoverTo, hang } from '../../test/testkit/client/scripted-servers.js';
 import type { ScriptedServer } from '../../test/testkit/client/scripted-servers.js';
 import { quiet } from '../../test/testkit/time/fake-clock.js';
 import { People } from './people.js';
@@ -97,23 +96,6 @@ it('follows a new name within a minute, with one question for all who are shown'
   // Nobody is shown any more.
   await clock.pass(10 * minute);
   expect(asked.length).toBeLessThanOrEqual(3);
-});
-
-it('calls people by their usernames where servers know no other names, and asks again after a new connection', async () => {
-  let old = true;
-  const { known, asked, clock, nameOf } = start({ ANN: 'Ann' }, () => {
-    if (old) throw refusal(Code.Unimplemented, 'METHOD_UNKNOWN');
-  });
-  for (let i = 0; i < 3; i += 1) {
-    expect(nameOf('ANN')).toBe('ann');
-    await clock.pass(minute);
-  }
-  expect(asked).toHaveLength(1);
-  old = false;
-  known.refresh();
-  nameOf('ANN');
-  await quiet();
-  expect(nameOf('ANN')).toBe('Ann');
 });
 
 it('holds a page up until its names are known, but not for long', async () => {

@@ -3,12 +3,8 @@ import { withTimeout } from './async/timeout.js';
 import type { ChatClient } from './chat-client.js';
 import { ClientError } from './client-error.js';
 import type { Person } from './display-text/people-text.js';
-import { isUnsupported } from './rpc/older-servers.js';
 import { serverClock } from './transport/server-clock.js';
 import type { Account, Conversation, Message, Page, Profile, Time } from './types.js';
-
-// A released export.
-export { unsupported } from './rpc/older-servers.js';
 
 type Known = { readonly profile: Profile; readonly since: number };
 
@@ -219,7 +215,7 @@ export class People {
         this.learn(await client.people.getProfiles(ids, { signal }));
       } catch (error) {
         if (!signal.aborted && !(error instanceof ClientError)) throw error;
-        this.pausedUntil = isUnsupported(error) || signal.aborted ? Infinity : client.clock.now() + pause;
+        this.pausedUntil = signal.aborted ? Infinity : client.clock.now() + pause;
         wanted.clear();
       }
       for (const id of ids) wanted.delete(id);

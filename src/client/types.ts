@@ -159,7 +159,7 @@ export type ChatEvent =
       /** All current reactions. */
       readonly reactions: readonly Omit<Reaction, 'own'>[];
       readonly reacted: readonly Reacted[];
-      /** The current votes of a poll. Nodes of 0.3 report them only in `reactions`. */
+      /** The current votes of a poll. Those of a poll that is stored as a text are only in `reactions`. */
       readonly tallies?: readonly PollTally[];
     }
   | { readonly type: 'read'; readonly conversationId: string; readonly readSeq: number }
@@ -248,7 +248,7 @@ export type ClusterNode = {
   readonly health: 'healthy' | 'no-quorum' | 'unreachable';
   /** Empty if unknown. */
   readonly version: string;
-  /** Identifies the compiled source. Empty if unknown, and for versions before 0.2.0. */
+  /** Identifies the compiled source. Empty if unknown. */
   readonly build: string;
   readonly appliedRevision: number;
   readonly databaseBytes: number;

@@ -1,13 +1,13 @@
 import type { Rewind } from '../model/rewind.js';
 
 /**
- * The headers with which a client names its login and the newest generation that it has seen. Both suit servers that
- * know no generations: browsers send `accept` without asking them, and they refuse the scheme `Holdfast`.
+ * The headers with which a client names its login and the newest generation that it has seen. Browsers send `accept`
+ * without asking the server first.
  */
 export function requestHeaders(generation: number, token: string | undefined): Record<string, string> {
   return {
     accept: `*/*; holdfast-generation=${generation}`,
-    ...(token !== undefined && { authorization: `${generation > 0 ? 'Holdfast' : 'Bearer'} ${token}` }),
+    ...(token !== undefined && { authorization: `Bearer ${token}` }),
   };
 }
 

@@ -93,19 +93,3 @@ itLong('suggests commands, and shows ephemeral replies, also to those who may no
   await reply.getByRole('button', named('calls.close')).click();
   await reply.waitFor({ state: 'detached' });
 });
-
-itLong('stays quiet with a node that has neither replies nor commands', async () => {
-  const { person, page, field, owner, conversationId } = await start('cleo');
-  person.nodesFail = true;
-  for (const method of ['ListEphemeral', 'ListCommands'])
-    await person.intercept(method, { outcome: { code: Code.Unimplemented, reason: 'METHOD_UNKNOWN' } });
-  await page.reload();
-  await backgroundParts(page);
-  await field.fill('/de');
-  await field.press('Enter');
-  await page.getByRole('button', named('commands.post')).click();
-  await expect
-    .poll(async () => (await owner.listMessages({ target: { conversationId } })).items[0]?.text)
-    .toBe('/de');
-  expect((await page.getByRole('alert').allInnerTexts()).join('')).toBe('');
-});

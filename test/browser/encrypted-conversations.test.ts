@@ -147,7 +147,7 @@ it('a team works in encrypted conversations, and the browser sends none of their
   }
   await palette.press('Escape');
 
-  // Ben's new keys hold a message back, where older pages don't look for it.
+  // Ben's new keys hold a message back.
   const newBen = await ben.signInElsewhere();
   await newBen.encryption.reset();
   // The client asks whether an earlier attempt has stored the message.

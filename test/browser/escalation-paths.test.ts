@@ -1,6 +1,5 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { Code } from '@connectrpc/connect';
 import { expect, it } from 'vitest';
 import { TestBrowser } from '../testkit/browser/browser.js';
 import { named, pattern, t } from '../testkit/browser/texts.js';
@@ -48,11 +47,6 @@ it('an owner is offered the setup, finds the broken links, and puts an unused sc
   await card.getByRole('link', { name: '@primary' }).waitFor();
   expect(await use.count()).toBe(0);
 
-  // An older server doesn't have the method.
-  ann.foreseen = /ListEscalationPaths/;
-  await ann.intercept('ListEscalationPaths', { outcome: { code: Code.Unimplemented } });
-  await page.reload();
-  await main.getByText(t('paths.unsupported')).waitFor();
   await main.getByRole('link', named('onCall.parts.overview')).click();
   await main.getByRole('region', named('schedules.onCallNow')).waitFor();
   expect(await offer.count()).toBe(0);

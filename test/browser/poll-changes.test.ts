@@ -1,4 +1,3 @@
-import { Code } from '@connectrpc/connect';
 import { expect, it } from 'vitest';
 import { backgroundParts } from '../testkit/browser/background-parts.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
@@ -123,11 +122,8 @@ it.each(['author', 'moderator'] as const)('lets the %s close a poll', async (rol
   ).toBe(0);
 });
 
-it('lets a member vote through a node without the methods for polls, but not close the poll', async () => {
-  const { person, page, openMenu, item, button, option, stored } = await atPoll('cleo', 'member');
-  person.nodesFail = true;
-  for (const method of ['Vote', 'ListVoters'] as const)
-    await person.intercept(method, { outcome: { code: Code.Unimplemented, reason: 'METHOD_UNKNOWN' } });
+it('lets a member vote and see the voters, but not close the poll', async () => {
+  const { page, openMenu, item, button, option, stored } = await atPoll('cleo', 'member');
   await option(`Monday ${votesText(0)}`).click();
   await expect.poll(stored).toContain('1 Monday 1');
   await button(`${votesText(2)} · ${t('messages.poll.whoVoted')}`).click();

@@ -59,7 +59,7 @@ async function inGroup(name: string, options: PersonOptions = {}) {
   return { person, page, field: page.locator('#compose'), client, friend, own, conversationId, last, button };
 }
 
-it('sends a poll with a text for older clients, and counts their reactions as votes', async () => {
+it('sends a poll with a text, and counts reactions as votes', async () => {
   const { person, page, client, friend, conversationId, last, button } = await inGroup('ann', {
     viewport: phone,
     isMobile: true,

@@ -50,7 +50,7 @@ it('schedules a text once, keeps it until then, and changes, sends and deletes i
   const dialog = page.getByRole('dialog');
   ann.nodesFail = true;
 
-  // The server stores the first attempt, but the page hears that it knows no such call.
+  // The server stores the first attempt, but the page gets a proxy's error.
   await field.fill('Happy birthday');
   const pass = await ann.intercept('ScheduleMessage', {
     atResponse: true,
@@ -58,7 +58,7 @@ it('schedules a text once, keeps it until then, and changes, sends and deletes i
   });
   await button(ann, t('messages.scheduled.schedule')).click();
   await button(ann, regex`^${t('messages.scheduled.inAnHour')}`).click();
-  await dialog.getByText(t('messages.scheduled.olderServer')).waitFor();
+  await dialog.getByText("This server doesn't support this request.").waitFor();
   expect(await page.locator('#compose').inputValue()).toBe('Happy birthday');
   pass();
   await dialog.getByLabel(t('messages.scheduled.date'), { exact: true }).fill('2020-01-01');
@@ -252,7 +252,7 @@ itLong('shows a seen picture without a server, and erases it with its message an
     })`);
   await expect.poll(kept).toEqual(['sealed', 'sealed']);
 
-  // An older page has erased the text of a picture.
+  // The text of a picture is missing.
   await page.evaluate(`void (indexedDB.open('holdfast-kept').onsuccess = ({ target: { result } }) => {
     result.transaction('holder', 'readwrite').objectStore('holder').put({ picture: { kind: 'left' } }, '1\\ntext\\nfile');
     result.close();

@@ -1,4 +1,3 @@
-import { Code } from '@connectrpc/connect';
 import { expect, it } from 'vitest';
 import { TestBrowser, phone } from '../testkit/browser/browser.js';
 import { named, t } from '../testkit/browser/texts.js';
@@ -163,16 +162,5 @@ itLong(
     await page.getByRole('link', named('common.backToConversations')).tap();
     await old.waitFor();
     await expect.poll(() => old.boundingBox()).toEqual(place);
-
-    cleo.nodesFail = true;
-    await cleo.intercept('SearchMessages', { outcome: { code: Code.Unimplemented } });
-    await find.fill('windy');
-    await page
-      .getByRole('navigation', named('finding.peopleAndGroups'))
-      .getByRole('link', { name: 'windy' })
-      .first()
-      .waitFor();
-    await page.getByRole('group', named('search.onlyMessages')).waitFor({ state: 'detached' });
-    expect(await hits.count()).toBe(0);
   },
 );

@@ -240,7 +240,7 @@ itLong('keeps an edit across a reload, and shows both texts after one of another
   await editing.fill('at six');
   await editing.press('Enter');
   await person.messages(other).getByText('at six').waitFor();
-  // A cached page of version 0.3 would send what is under the account's id as a message.
+  // Changes are stored apart from new messages.
   const keys = `new Promise((resolve) => (indexedDB.open('holdfast').onsuccess = ({ target }) => {
     const request = target.result.transaction('outbox').objectStore('outbox').getAllKeys();
     request.onsuccess = () => resolve(request.result.map(([first]) => first));

@@ -1,11 +1,7 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { Code, ConnectError } from '@connectrpc/connect';
-import type { Transport } from '@connectrpc/connect';
 import sharp from 'sharp';
-import { expect, it, onTestFinished } from 'vitest';
-import { GrpcTransports } from '../../src/client-node/grpc-transports.js';
-import { ChatClient } from '../../src/client/chat-client.js';
+import { expect, it } from 'vitest';
 import { grpcFiles } from '../../src/client/files/grpc-file-transfer.js';
 import { StickerClient } from '../../src/client/files/sticker-client.js';
 import { PersistedFiles } from '../../src/client/outbox/outbox-files.js';
@@ -20,26 +16,12 @@ async function newSticker(id: string, width = 64) {
   return { name: `Sticker ${id}.png`, clientFileId: id, kind: { type: 'sticker', id } as const, content };
 }
 
-function withoutStickerService(address: string): ChatClient {
-  const transports = new GrpcTransports();
-  onTestFinished(() => transports.close());
-  const inner = transports.create(address);
-  const transport: Transport = {
-    stream: async (...all) => inner.stream(...all),
-    unary: async (method, ...rest) => {
-      if (method.parent.name === 'StickerService') throw new ConnectError('unknown', Code.Unimplemented);
-      return inner.unary(method, ...rest);
-    },
-  };
-  return ChatClient.create({ servers: [address], createTransport: () => transport, addresses: 'grpc' });
-}
-
-it.each([true, false])('adds, lists and removes stickers (with the service: %s)', async (hasService) => {
-  const { server, people } = await startPeople('ann', 'ben');
+it('adds, lists and removes stickers', async () => {
+  const { people } = await startPeople('ann', 'ben');
   const { ann, ben } = people;
-  const client = hasService ? ann.client : withoutStickerService(server.address).as(ann.saved.token);
+  const { client } = ann;
   const files = grpcFiles(client);
-  const stickers = StickerClient.of(client, files, 'ann');
+  const stickers = StickerClient.of(client);
   expect(await stickers.list()).toEqual([]);
   const own = await files.upload(await newSticker('00000001'));
   const other = await grpcFiles(ben.client).upload(await newSticker('00000002'));
@@ -63,17 +45,14 @@ it.each([true, false])('adds, lists and removes stickers (with the service: %s)'
     clientMessageId: 'n',
     fileIds: [other.id],
   });
-  const adding = stickers.add({ fileId: other.id, conversationId, seq: captioned.seq });
-  expect(await Promise.allSettled([adding])).toMatchObject([
-    hasService ? { value: true } : { reason: { reason: 'UPGRADE_UNFINISHED' } },
-  ]);
+  expect(await stickers.add({ fileId: other.id, conversationId, seq: captioned.seq })).toBe(true);
 });
 
 it('uploads a sticker again only if it was removed, and has it in the download of an account', async () => {
   const { home, people } = await startPeople('ann');
   const { client, run } = people.ann;
   const files = grpcFiles(client);
-  const stickers = StickerClient.of(client, files, 'ann');
+  const stickers = StickerClient.of(client);
   await expect(files.upload(await newSticker('00000002', 513))).rejects.toMatchObject({
     reason: 'FILE_KIND_INVALID',
   });

@@ -63,7 +63,7 @@ it('shows answers as replies to a model without threads', async () => {
   await expect.poll(() => [listed()?.unreadCount, listed()?.threadNews]).toEqual([2, undefined]);
 });
 
-it('keeps a reply to a direct message in its thread, and shows it to clients of 0.4.0 as a quote', async () => {
+it('keeps a reply to a direct message in its thread, and shows it as a quote to clients without direct threads', async () => {
   const { group, ben, ann } = await groupOf('direct');
   const say = async (from: string, username: string, text: string, threadSeq?: number) =>
     group.as(from).sendMessage({ target: { username }, text, clientMessageId: text, threadSeq });
@@ -80,16 +80,16 @@ it('keeps a reply to a direct message in its thread, and shows it to clients of 
   thread.markRead();
   await expect.poll(counts).toEqual([0, 0]);
 
-  // These are the requests of 0.4.0, which hides every message that has `threadSeq`.
-  const released = connect(server().address);
-  const asAnn = await login(released, ann);
+  // These requests lack `directThreads`.
+  const plain = connect(server().address);
+  const asAnn = await login(plain, ann);
   const { seq } = await say(ben, ann, 'second', threadSeq);
   await expect.poll(counts).toEqual([0, 1]);
   const target = { case: 'conversationId', value: conversationId } as const;
-  const { messages } = await released.messages.listMessages({ target, threads: true }, asAnn);
+  const { messages } = await plain.messages.listMessages({ target, threads: true }, asAnn);
   expect(messages[0]).toMatchObject({ text: 'second', threadSeq: 0n, replyToSeq: BigInt(threadSeq) });
-  expect((await released.threads.listThreads({}, asAnn)).threads).toEqual([]);
-  await released.conversations.markRead({ conversationId, seq: BigInt(seq), threads: true }, asAnn);
+  expect((await plain.threads.listThreads({}, asAnn)).threads).toEqual([]);
+  await plain.conversations.markRead({ conversationId, seq: BigInt(seq), threads: true }, asAnn);
   await expect.poll(counts).toEqual([0, 0]);
 });
 

@@ -1,7 +1,4 @@
-import type { Transport } from '@connectrpc/connect';
-import { expect, it, onTestFinished } from 'vitest';
-import { GrpcTransports } from '../../src/client-node/grpc-transports.js';
-import { ChatClient } from '../../src/client/chat-client.js';
+import { expect, it } from 'vitest';
 import { UrgentClient } from '../../src/client/rpc/urgent-client.js';
 import { startPeople } from '../testkit/cli/cli-people.js';
 
@@ -27,23 +24,11 @@ it('sends, edits, forwards and acknowledges an urgent message', async () => {
   expect(await bens.listPending()).toEqual([]);
 });
 
-it('reports a server that ignores the urgency', async () => {
-  const { server, people } = await startPeople('ann', 'ben');
-  const transports = new GrpcTransports();
-  onTestFinished(() => transports.close());
-  const inner = transports.create(server.address);
-  const transport: Transport = {
-    stream: async (...all) => inner.stream(...all),
-    unary: async (method, signal, timeout, headers, input) =>
-      inner.unary(method, signal, timeout, headers, { ...input, content: undefined }),
-  };
-  const client = ChatClient.create({
-    servers: [server.address],
-    createTransport: () => transport,
-    addresses: 'grpc',
-  });
-  await expect(client.as(people.ann.saved.token).sendMessage(request)).rejects.toMatchObject({
-    reason: 'URGENCY_LOST',
+it('refuses an urgent message whose ID and text an ordinary one has', async () => {
+  const { client } = (await startPeople('ann', 'ben')).people.ann;
+  await client.sendMessage({ ...request, content: undefined });
+  await expect(client.sendMessage(request)).rejects.toMatchObject({
+    reason: 'CLIENT_MESSAGE_ID_REUSED',
     final: true,
   });
 });

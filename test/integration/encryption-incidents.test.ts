@@ -77,9 +77,7 @@ describe("someone who has only a colleague's password", () => {
     const { ann, ben, eve, id, rewrites } = await mocked();
     await decide('verify', ann, eve);
     await rm(fileOf(ann, 'trust'));
-    rewrites.set('GetTrust', () => {
-      throw new ClientError(Code.Unimplemented, 'METHOD_UNKNOWN', 'too old');
-    });
+    rewrites.set('GetTrust', (response: object) => Object.assign(response, { parts: [], current: false }));
     await Promise.all([takeOver(ben), takeOver(eve)]);
     await expect(direct(ann, ben)).rejects.toMatchObject(changed);
     const laptop = await ann.recoverElsewhere();

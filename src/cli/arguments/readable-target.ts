@@ -15,12 +15,7 @@ export async function findReadableTarget(client: ChatClient, who: string): Promi
   } catch (error) {
     if (!(error instanceof ClientError) || error.reason !== 'GROUP_NOT_JOINED') throw error;
     const handle = who.slice(1).toLowerCase();
-    const groups = await allPages((page) => client.groups.list({ pattern: handle, ...page })).catch(
-      (cause: unknown) => {
-        // Older servers also give this reason to guests, who cannot list groups.
-        throw cause instanceof ClientError && cause.final ? error : cause;
-      },
-    );
+    const groups = await allPages((page) => client.groups.list({ pattern: handle, ...page }));
     const group = groups.find((one) => one.handle.toLowerCase() === handle);
     if (!group?.preview) throw error;
     await EncryptedNames.of(client)?.check(who, group.id);

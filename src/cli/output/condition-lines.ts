@@ -19,12 +19,7 @@ export function conditionLines({ conditions = [], nodes, backupSchedule }: Clust
     if (id === 'BACKUP_FAILED') return backupSchedule?.lastFailure !== undefined;
     return id === 'BACKUP_OLD' ? backupSchedule?.overdue === true : explained.includes(id);
   };
-  // A node of version 0.4.0 has no list, but passes on what newer nodes report.
-  const all =
-    conditions.length > 0
-      ? conditions
-      : nodes.flatMap((node) => (node.conditions ?? []).map((one) => ({ ...one, nodeId: node.id })));
-  const lines = all
+  const lines = conditions
     .filter(({ id, nodeId }) => !isExplained(id, nodeId))
     .map(({ severity, message, remedy }) =>
       printable(`${severity === 'critical' ? 'Critical' : 'Warning'}: ${message} ${remedy}`),

@@ -14,7 +14,6 @@ import { systemClock } from '../../client/async/clock.js';
 import { systemRandom } from '../../client/async/random.js';
 import { isStep } from '../../client/chat-client.js';
 import type { ChatClient, DeviceInfo, Login, LoginAttempt, LoginStep } from '../../client/chat-client.js';
-import { ClientError } from '../../client/client-error.js';
 import { printable } from '../../client/display-text/printable.js';
 import type { FileClient } from '../../client/files/file-client.js';
 import { grpcFiles } from '../../client/files/grpc-file-transfer.js';
@@ -246,11 +245,7 @@ export class CliSession {
   /** Asks for a new password if an administrator's link works, sets it, logs in and saves the session. */
   async resetPassword(link: string): Promise<Account> {
     const client = await this.anonymous('');
-    await resetLinkOf(client, link).catch((error: unknown) => {
-      // Older servers can't say whether it works, and refuse the empty password.
-      if (error instanceof ClientError && error.reason.startsWith('PASSWORD_')) return;
-      throw error;
-    });
+    await resetLinkOf(client, link);
     return this.passwords.readNew('New password (8 characters or more): ', async (password) => {
       const username = await resetPassword(client, { code: link, newPassword: password });
       const attempt = async (more: Omit<LoginAttempt, keyof DeviceInfo>) =>

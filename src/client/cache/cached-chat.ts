@@ -97,8 +97,8 @@ export function cachedWindows(
 
 /** To be increased when kept data can't be shown any more. */
 export const cacheFormat = 3;
-/** With an encrypted conversation. Older versions ignore such data, because they would offer to write there unencrypted. */
-export const encryptedCacheFormat = 1_003;
+/** The same format, as older clients marked it if it had an encrypted conversation. */
+const encryptedCacheFormat = 1_003;
 
 /** IDs of the conversations with messages that should be decrypted again. */
 export function undecryptedIn({ overview, timelines }: CachedChat): string[] {

@@ -15,7 +15,6 @@ import type * as conversation from '../../api/holdfast/v1/conversation_pb.js';
 import type * as api from '../../api/holdfast/v1/message_pb.js';
 import type * as session from '../../api/holdfast/v1/session_pb.js';
 import { conditionDeliveries } from '../../model/content/condition-delivery.js';
-import { legacyContent, legacyFileKind } from '../../model/content/legacy.js';
 import { isEncrypted } from '../../model/content/encryption.js';
 import { decodeContent, decodeFileKind } from '../../wire/content.js';
 import { clientKinds, presences, sections } from '../../wire/names.js';
@@ -54,8 +53,7 @@ export function decodeSession(one: session.Session): Session {
   const client = clientKinds.nameOf(one.client);
   return {
     ...pick(one, 'id', 'deviceName', 'current', 'createTime', 'expireTime'),
-    // Older servers do not tell it.
-    useTime: decodeTime(one.useTime ?? one.createTime),
+    useTime: decodeTime(one.useTime),
     ...(client && { client }),
     ...pickIfSet(one, 'browser', 'system', 'address'),
     ...(one.newDevice && { isNew: true }),
@@ -174,7 +172,7 @@ export function decodeFile(file: conversation.File): FileInfo {
   const { id, name, type, width, height, hasPreview, complete } = file;
   const [size, storedBytes] = [Number(file.size), Number(file.storedBytes)];
   const info = { id, name, type, size, width, height, hasPreview, storedBytes, complete };
-  const kind = file.kind ? decodeFileKind(file.kind) : legacyFileKind(info);
+  const kind = file.kind && decodeFileKind(file.kind);
   return kind ? { ...info, kind } : info;
 }
 
@@ -215,8 +213,7 @@ export function decodeMessage(message: conversation.Message): Message {
     ...(alsoToGroup && { alsoToGroup: true as const }),
     ...(title !== '' && { title }),
   };
-  // Nodes of 0.3 send only the text.
-  const content = message.content ? decodeContent(message.content) : legacyContent(decoded);
+  const content = message.content && decodeContent(message.content);
   const whole = content ? { ...decoded, content } : decoded;
   return isEncrypted(whole.conversationId) ? withDecrypted(whole, message) : whole;
 }

@@ -4,8 +4,6 @@ import {
   MemberRole,
   NotificationLevel,
 } from '../../api/holdfast/v1/conversation_pb.js';
-import type { ContentInput } from '../../model/content/content.js';
-import { fallbackText, replacesText } from '../../model/content/fallback.js';
 import { encodeContent } from '../../wire/content.js';
 import { histories, joins, levels, permissions, receipts, roles } from '../../wire/names.js';
 import type {
@@ -37,20 +35,12 @@ export function encodeExtras(extras: MessageExtras) {
     title = '',
   } = extras;
   return {
-    ...(extras.content && encodeWithFallback(extras.content)),
+    ...(extras.content && { content: encodeContent(extras.content) }),
     fileIds: [...fileIds],
     title,
     ...(threadSeq !== undefined && { threadSeq: BigInt(threadSeq), alsoToGroup }),
     ...(replyTo !== undefined && { replyToSeq: BigInt(replyTo), replyQuietly: quietly }),
     ...(forward && { forwardConversationId: forward.conversationId, forwardSeq: BigInt(forward.seq) }),
-  };
-}
-
-/** Nodes of 0.3 read only the text. */
-export function encodeWithFallback(content: ContentInput) {
-  return {
-    ...(replacesText(content) && { text: fallbackText(content) }),
-    content: encodeContent(content),
   };
 }
 

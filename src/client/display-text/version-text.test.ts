@@ -9,8 +9,6 @@ it.each([
   ['0.2.0', 'bbb', 'another build'],
   ['0.1.0', '', 'older'],
   ['0.10.0', 'ccc', 'newer'],
-  // A node with an older program that does not report its build, or an unreachable one.
-  ['0.2.0', '', 'older'],
   ['', '', undefined],
 ])('%s+%s beside 0.2.0+aaa is marked as %s', (version, build, mark) => {
   const other = node('node2', version, build);

@@ -2,7 +2,7 @@ import type { ClusterNode, ClusterStatus } from '../types.js';
 
 type Program = Pick<ClusterNode, 'version' | 'build'>;
 
-/** Such as 0.2.0+1a2b3c4d5e6f: version and build, as semantic versioning writes them. */
+/** Such as 0.6.0+1a2b3c4d5e6f: version and build, as semantic versioning writes them. */
 export function versionText({ version, build }: Program): string {
   return build === '' ? version : `${version}+${build}`;
 }
@@ -16,10 +16,7 @@ export function versionMark(
   if (!own || node.version === '' || own.version === '') return undefined;
   const order = compare(node.version, own.version);
   if (order !== 0) return order < 0 ? 'older' : 'newer';
-  if (node.build === own.build) return undefined;
-  // Before 0.2.0, nodes did not report their build.
-  if (node.build === '') return 'older';
-  return own.build === '' ? 'newer' : 'another build';
+  return node.build === own.build ? undefined : 'another build';
 }
 
 function compare(one: string, other: string): number {

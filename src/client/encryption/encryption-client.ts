@@ -3,7 +3,6 @@ import type { GetEncryptionResponse } from '../../api/holdfast/v1/encryption_pb.
 import { decodeTime } from '../codec/decode-time.js';
 import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
 import type { Time } from '../types.js';
-import { isUnknownMethod, unless } from '../rpc/older-servers.js';
 import { ServiceClient } from '../rpc/service-client.js';
 
 /** A session of the user that has encryption keys, or has asked for them. */
@@ -36,10 +35,8 @@ export class EncryptionClient extends ServiceClient {
     return client.extend((failover) => new EncryptionClient(failover));
   }
 
-  /** Servers without encryption don't allow it. */
   async overview(options: RequestOptions = {}): Promise<EncryptionOverview> {
-    const reply = await unless(isUnknownMethod, this.repeat(rpc.getEncryption, {}, options));
-    return reply ? decodeOverview(reply) : { isAllowed: false, isSetUp: false, devices: [] };
+    return decodeOverview(await this.repeat(rpc.getEncryption, {}, options));
   }
 
   /** The usernames of the people who haven't set up encryption. Throws ACCOUNT_NOT_FOUND for an unknown username. */

@@ -109,7 +109,7 @@ export function withSeen(
   ownName: string | undefined,
 ): Trust {
   const people = Object.entries(others).flatMap(([id, person]) => (person ? { id, ...person } : []));
-  // Version 0.5.0 shares only its verifications, and keeps the rest in these records.
+  // Version 0.5.0 shared only its verifications, and stored the rest in these records.
   const older = people.flatMap<Trust>((person) => {
     const { id, username, pinned, retired } = person;
     const signature = shared[id]?.verified ? '' : (shownKeys(person)?.signature ?? '');

@@ -38,7 +38,7 @@ const payloadSchema = z.object({
   clientMessageId: z.string(),
   /** After a restore, a lost message is sent again under the same ID. */
   generation: count,
-  /** The roster that the sender had. Version 0.5.0 doesn't send it. */
+  /** The roster that the sender had. Messages that version 0.5.0 has encrypted lack it. */
   roster: z.optional(z.object({ length: count, head: z.string() })),
   /** 0: none. */
   replyTo: count,

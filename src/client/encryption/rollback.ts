@@ -1,7 +1,6 @@
 // A device that is restored from a snapshot would use positions of its keys again, and recipients would reject what it
 // sends. So the servers keep a random mark for each session, which the device replaces whenever it has encrypted anything.
 import { EncryptionService } from '../../api/holdfast/v1/encryption_pb.js';
-import { isUnsupported, unless } from '../rpc/older-servers.js';
 import type { Device } from './device.js';
 import { outdated } from './errors.js';
 
@@ -17,10 +16,9 @@ export async function releaseCiphertext(device: Device): Promise<void> {
   const { marks: previous = [] } = await device.existingRecord();
   const next = device.failover.parts.random.id();
   await device.update({ marks: [...previous.slice(0, maxUnconfirmed), next] });
-  const request = device.call(EncryptionService.method.advanceDevice, { previous, next });
-  const reply = await unless(isUnsupported, request);
-  if (reply && (await renewIfRolledBack(device, reply.mark))) throw outdated();
-  await device.update({ marks: reply ? [next] : previous });
+  const { mark } = await device.call(EncryptionService.method.advanceDevice, { previous, next });
+  if (await renewIfRolledBack(device, mark)) throw outdated();
+  await device.update({ marks: [next] });
 }
 
 /** `mark`: the servers'. Returns whether this has become a new device, which `OwnIdentity.refresh` publishes. */

@@ -1,7 +1,6 @@
 import { EncryptionService } from '../../api/holdfast/v1/encryption_pb.js';
 import type * as api from '../../api/holdfast/v1/encryption_pb.js';
 import { encryptionLimits } from '../../model/content/encryption.js';
-import { isUnsupported, unless } from '../rpc/older-servers.js';
 import type { Device } from './device.js';
 import { hasReason, outdated, trustInvalid, untilCurrent } from './errors.js';
 import { parseObject } from './matrix-names.js';
@@ -47,9 +46,9 @@ export class SharedTrust {
       parts = undefined;
       await this.upload(secrets, previous);
     }).catch((error: unknown) => {
-      if (hasReason(error, 'UPGRADE_UNFINISHED', 'ENCRYPTION_CONTACTS_TOO_MANY'))
+      if (hasReason(error, 'ENCRYPTION_CONTACTS_TOO_MANY'))
         this.retryTime = device.failover.parts.clock.now() + retryDelay;
-      if (!isUnsupported(error) && !hasReason(error, 'ENCRYPTION_DEVICE_UNAPPROVED')) device.report(error);
+      if (!hasReason(error, 'ENCRYPTION_DEVICE_UNAPPROVED')) device.report(error);
     });
     return this.stored();
   }
@@ -60,20 +59,20 @@ export class SharedTrust {
     if (JSON.stringify(trust) !== JSON.stringify(before)) await this.device.set('trust', { trust });
   }
 
-  /** Undefined if this device lacks the current keys, or the servers are too old. */
+  /** Undefined if this device lacks the current keys. */
   private async download(secrets: Secrets | undefined): Promise<readonly api.TrustPart[] | undefined> {
     if (!secrets) return undefined;
     const { identityId } = secrets;
-    const reply = await unless(isUnsupported, this.device.call(rpc.getTrust, { identityId }));
+    const reply = await this.device.call(rpc.getTrust, { identityId });
     const own = statementsOf(await this.stored());
-    const fresh = (reply?.parts ?? []).filter((part) => part.statement !== own[part.index]);
+    const fresh = reply.parts.filter((part) => part.statement !== own[part.index]);
     const valid = fresh
       .filter((part) => isSigned(part, 'trust', identityId))
       .flatMap<Trust>((part) => trustSchema.safeParse(parseObject(part.statement)).data ?? [])
       .filter((trust) => isPlausible(trust, this.device.failover.parts.clock.time()));
     if (valid.length < fresh.length) this.device.report(trustInvalid());
     if (valid.length > 0) await this.add(...valid);
-    return reply?.current ? reply.parts : undefined;
+    return reply.current ? reply.parts : undefined;
   }
 
   /** Throws ENCRYPTION_OUTDATED if another device has replaced one of the `previous` parts. */

@@ -134,7 +134,7 @@ it('gives each login and generation its own exchange', async () => {
   ).toEqual([
     ['Bearer ann', 0n, 0n, 0n],
     ['Bearer ben', 0n, 0n],
-    ['Holdfast ann', 7n, 7n],
+    ['Bearer ann', 7n, 7n],
   ]);
 });
 

@@ -22,8 +22,7 @@ export type NewFile = {
   /** Keeps private details in pictures, such as the place where they were taken. Default: false. */
   readonly keepDetails?: boolean | undefined;
   /**
-   * Makes a voice message or a sticker; `name` should be its `fallbackName`, for nodes of 0.3. Null: an ordinary file,
-   * whatever its name. Default: the name decides, as in 0.3.
+   * Makes a voice message or a sticker. Null: an ordinary file, whatever its name. Default: the name decides.
    */
   readonly kind?: FileKind | null | undefined;
 };

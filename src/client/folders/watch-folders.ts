@@ -8,7 +8,7 @@ import { FolderClient } from './folder-client.js';
 
 /**
  * Loads the user's folders into the model after each connection and change, and pages its list until it has all their
- * conversations. Does nothing with servers that have no folders. Returns a function that stops it.
+ * conversations. Returns a function that stops it.
  */
 export function watchFolders(model: ChatModel, client: ChatClient): () => void {
   const stop = new AbortController();

@@ -16,7 +16,7 @@ import type { ChatClient } from '../chat-client.js';
 import { ClientError } from '../client-error.js';
 import type { Encryption } from '../encryption/encryption.js';
 import { allPages } from '../rpc/all-pages.js';
-import { isUnknownMethod, isUnsupported, unless } from '../rpc/older-servers.js';
+import { unless } from '../async/unless.js';
 import { ServiceClient } from '../rpc/service-client.js';
 import { checkText } from '../rules/text-validation.js';
 import type { Failover, RequestOptions } from '../transport/failover.js';
@@ -74,10 +74,10 @@ export class IncidentClient extends ServiceClient {
     return client.extend((failover) => new IncidentClient(failover, client));
   }
 
-  /** Undefined for an ordinary channel, and on a server without incidents. */
+  /** Undefined for an ordinary channel. */
   async get(conversationId: string, options: RequestOptions = {}): Promise<Incident | undefined> {
-    const reply = await unless(isUnknownMethod, this.repeat(rpc.getIncident, { conversationId }, options));
-    return reply?.incident && decodeIncident(reply.incident);
+    const { incident } = await this.repeat(rpc.getIncident, { conversationId }, options);
+    return incident && decodeIncident(incident);
   }
 
   /** One page, which can be empty even if more follow. Unresolved incidents come first. */
@@ -222,8 +222,7 @@ export class IncidentClient extends ServiceClient {
       declared = await this.register({ ...declaration, conversationId: id }, options);
     } catch (error) {
       if (!(error instanceof ClientError)) throw error;
-      const isRefused = error.final || isUnsupported(error);
-      if (isRefused && (await this.discard(id, options).catch(() => false))) throw error;
+      if (error.final && (await this.discard(id, options).catch(() => false))) throw error;
       throw new PartlyDone(t('incidentClient.partly.channel', { title, cause: error.message }), error);
     }
     if (declared.incident.conversationId !== id)

@@ -6,7 +6,7 @@ import { ClientError } from '../client-error.js';
 import { namesText } from '../display-text/people-text.js';
 import { EncryptionClient } from '../encryption/encryption-client.js';
 import { allPages } from '../rpc/all-pages.js';
-import { unless } from '../rpc/older-servers.js';
+import { unless } from '../async/unless.js';
 import { TeamClient } from '../rpc/team-client.js';
 import { UrgentClient } from '../rpc/urgent-client.js';
 import type { RequestOptions } from '../transport/failover.js';

@@ -56,10 +56,4 @@ describe('a group without a handle', () => {
     });
   });
 
-  it('is never a person with that name, whom servers without groups list instead', async () => {
-    const ben = { id: 'p1', title: 'ben' } as Conversation;
-    const listConversations = () => Promise.resolve({ items: [ben], nextPageToken: '' });
-    const found = findGroup({ ...client, listConversations }, '#"ben"');
-    await expect(found).rejects.toMatchObject({ reason: 'GROUP_NOT_FOUND' });
-  });
 });

@@ -65,7 +65,5 @@ export async function listOwnGroups(
   client: Pick<ChatClient, 'listConversations'>,
   options: RequestOptions = {},
 ): Promise<readonly Conversation[]> {
-  const all = await allPages((page) => client.listConversations({ kinds: ['group'], ...page }, options));
-  // Servers without groups return direct conversations.
-  return all.filter(({ group }) => group);
+  return allPages((page) => client.listConversations({ kinds: ['group'], ...page }, options));
 }

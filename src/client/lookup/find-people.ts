@@ -1,12 +1,11 @@
 import type { ChatClient } from '../chat-client.js';
 import { profileOf } from '../people.js';
-import { isUnsupported, unless } from '../rpc/older-servers.js';
 import type { RequestOptions } from '../transport/failover.js';
 import type { Page, PageRequest, Profile } from '../types.js';
 
 /**
  * Finds people by the beginnings of words in their names, by any part of them (`*kafor*`), or by a username with other
- * wildcards. Older servers without display names find usernames only.
+ * wildcards.
  */
 export async function findPeople(
   client: Pick<ChatClient, 'people' | 'listAccounts'>,
@@ -14,13 +13,8 @@ export async function findPeople(
   options: RequestOptions = {},
 ): Promise<Page<Profile>> {
   const [, within] = /^\*([^*?]+)\*$/.exec(text) ?? [];
-  const isPattern = /[*?]/.test(text);
-  if (!isPattern || within !== undefined) {
-    const query = within === undefined ? { text } : { text: within, withinWords: true };
-    const found = await unless(isUnsupported, client.people.find({ ...query, ...page }, options));
-    if (found) return found;
-  }
-  const pattern = isPattern ? text : `${text}*`;
-  const { items, nextPageToken } = await client.listAccounts({ pattern, ...page }, options);
+  if (within !== undefined) return client.people.find({ text: within, withinWords: true, ...page }, options);
+  if (!/[*?]/.test(text)) return client.people.find({ text, ...page }, options);
+  const { items, nextPageToken } = await client.listAccounts({ pattern: text, ...page }, options);
   return { items: items.map(profileOf), nextPageToken };
 }

@@ -1,16 +1,12 @@
-import { Code } from '@connectrpc/connect';
 import { EmailInvitationService } from '../../api/holdfast/v1/email_invitation_pb.js';
 import type * as api from '../../api/holdfast/v1/email_invitation_pb.js';
 import { inviteOutcomes, inviteeStates, isInvited, skipReasons } from '../../model/content/invitees.js';
 import type * as model from '../../model/content/invitees.js';
-import { guestWords } from '../../platform/text/guest-words.js';
 import { serviceRoles } from '../../wire/service-names.js';
-import { ClientError } from '../client-error.js';
 import { decodeTime } from '../codec/decode-time.js';
 import { pick } from '../codec/pick.js';
 import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
 import { ServiceClient } from '../rpc/service-client.js';
-import { normalized } from '../../platform/text/normalized.js';
 
 export { invitationLimits, inviteeStates, isInvited } from '../../model/content/invitees.js';
 export type {
@@ -38,18 +34,13 @@ export class InvitationClient extends ServiceClient {
     return client.extend((failover) => new InvitationClient(failover));
   }
 
-  /** Throws UPGRADE_UNFINISHED if the list may have guests, and the node would read them as members. */
   async readList(content: Uint8Array, options: RequestOptions = {}): Promise<model.AddressList> {
+    // Servers of 0.6.0 need the flag.
     const request = { content, knowsGuests: true };
-    const { people, skipped, ignoredColumns, knowsGuests } = await this.repeat(rpc.readAddressList, request, {
+    const { people, skipped, ignoredColumns } = await this.repeat(rpc.readAddressList, request, {
       ...options,
       deadline,
     });
-    if (!knowsGuests && mayHaveGuests(content)) {
-      const problem =
-        'Until all servers are upgraded, guests in a list would become members. Remove them, and invite them separately as guests.';
-      throw new ClientError(Code.FailedPrecondition, 'UPGRADE_UNFINISHED', problem);
-    }
     return {
       people: people.map(decodePerson),
       ignoredColumns: ignoredColumns.map((one) => pick(one, 'number', 'title', 'example')),
@@ -67,31 +58,6 @@ export class InvitationClient extends ServiceClient {
   async invite(
     request: model.InviteRequest,
     options: RequestOptions = {},
-  ): Promise<readonly model.InviteResult[]> {
-    const { people = [], guest, allWaiting, validateOnly } = request;
-    if (guest || allWaiting || !people.some((one) => one.guest)) return this.inviteAtOnce(request, options);
-    // Nodes that run 0.5 ignore a person's `guest`, so guests get a request of their own.
-    const plan = await this.inviteAtOnce({ ...request, validateOnly: true }, options);
-    const results = plan.map((one, i) =>
-      one.outcome === 'new' && people[i]?.guest ? { ...one, guest: true } : one,
-    );
-    if (validateOnly) return results;
-    // Guests first, because a channel can be refused for them.
-    for (const areGuests of [true, false]) {
-      const part = [...results.entries()].filter(
-        ([, one]) => isInvited(one) && (one.guest ?? false) === areGuests,
-      );
-      if (part.length === 0) continue;
-      const chosen = part.flatMap(([i]) => people[i] ?? []);
-      const sent = await this.inviteAtOnce({ ...request, people: chosen, guest: areGuests }, options);
-      for (const [n, [i, planned]] of part.entries()) results[i] = { ...planned, ...sent[n] };
-    }
-    return results;
-  }
-
-  private async inviteAtOnce(
-    request: model.InviteRequest,
-    options: RequestOptions,
   ): Promise<readonly model.InviteResult[]> {
     const rules = { ...options, deadline: inviteDeadline };
     const { results } = await (request.validateOnly
@@ -134,17 +100,6 @@ export class InvitationClient extends ServiceClient {
   async accept(acceptance: model.Acceptance, options: RequestOptions = {}): Promise<string> {
     return (await this.once(rpc.acceptEmailInvitation, acceptance, { ...options, deadline })).username;
   }
-}
-
-/** Whether the list has a word for a guest outside its addresses. */
-function mayHaveGuests(content: Uint8Array): boolean {
-  const known = new Set(guestWords.map((word) => word.toLowerCase()));
-  return ['utf-8', 'utf-16le', 'utf-16be', 'windows-1252'].some((encoding) => {
-    const text = normalized(new TextDecoder(encoding).decode(content)).toLowerCase();
-    return text
-      .split(/[\s,;|"]+/)
-      .some((part) => !part.includes('@') && part.split(/[_-]/).some((word) => known.has(word)));
-  });
 }
 
 function decodePerson(person: api.AddressedPerson | undefined): model.AddressedPerson {

@@ -1,4 +1,3 @@
-import { isEncrypted } from '../../model/content/encryption.js';
 import { parseCached } from '../cache/parse-cached.js';
 import type { StreamPosition } from '../event-stream.js';
 import type { Time } from '../types.js';
@@ -32,7 +31,6 @@ export type CopyIndex = {
 export const copyNames = {
   checkpoint: '1/checkpoint',
   index: '1/index',
-  /** Version 0.5.0 doesn't read or update it, but erases it with the rest. */
   onCall: '1/on-call',
   conversation: (id: string): string => `1/conversation/${id}`,
 } as const;
@@ -57,15 +55,8 @@ export async function readCopy(store: CopyStore, id: string): Promise<Conversati
   return { ...copy, conversation: { ...copy.conversation, group } };
 }
 
+/** Older clients stored an encrypted conversation as read-only, and its real state in `writableGroup`. */
 type StoredCopy = ConversationCopy & { readonly writableGroup?: ConversationCopy['conversation']['group'] };
-
-/** Older versions share the copy. They see an encrypted conversation as read-only, or they would send plain text to it. */
-export function copyText(copy: ConversationCopy): string {
-  const { id, group } = copy.conversation;
-  if (!group || !isEncrypted(id)) return JSON.stringify(copy);
-  const conversation = { ...copy.conversation, group: { ...group, readOnly: true } };
-  return JSON.stringify({ ...copy, conversation, writableGroup: group });
-}
 
 async function readJson(store: CopyStore, name: string): Promise<unknown> {
   const text = await store.read(name);

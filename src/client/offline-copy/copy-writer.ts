@@ -5,7 +5,7 @@ import { asListed, conversationIdOf, newestOf, staleAfter, withEvent } from './c
 import type { ConversationCopy } from './conversation-copy.js';
 import { allocate, copyLimits, copyParts, sizeOf, storedBytes, surplus } from './copy-index.js';
 import type { CopyPart, IndexEntry, PartName, PartState } from './copy-index.js';
-import { copyNames, copyText, readCheckpoint, readCopy, readIndex } from './copy-store.js';
+import { copyNames, readCheckpoint, readCopy, readIndex } from './copy-store.js';
 import type { Checkpoint, CopyStore } from './copy-store.js';
 
 const missing: PartState = { state: 'missing', bytes: 0 };
@@ -44,7 +44,7 @@ export class CopyWriter {
     const names = new Set(await store.names());
     for (const entry of index?.entries ?? []) {
       this.entries.set(entry.id, entry);
-      // A cached page of version 0.3 can evict texts together with its pictures.
+      // A stored index can name a text that is missing.
       if (entry.conversation.state !== 'missing' && !names.has(copyNames.conversation(entry.id)))
         this.renew(entry.id);
       else if (isEncrypted(entry.id)) await this.markUndecrypted(entry.id);
@@ -105,7 +105,7 @@ export class CopyWriter {
     this.next = allocate(this.entries.values(), this.budget, this.postponed).next;
     if (!this.next) this.postponed.clear();
     const texts = new Map<string, string | undefined>();
-    for (const [id, copy] of this.changed) texts.set(copyNames.conversation(id), copy && copyText(copy));
+    for (const [id, copy] of this.changed) texts.set(copyNames.conversation(id), copy && JSON.stringify(copy));
     const index = JSON.stringify({ isListed: this.isListed, entries: [...this.entries.values()] });
     if (index !== this.writtenIndex) texts.set(copyNames.index, index);
     if (texts.size === 0 && checkpoint?.time === this.checkpoint?.time) return;

@@ -43,7 +43,7 @@ function calendar(first: string): ScheduleCalendar {
 
 function setUp() {
   const clock = new FakeClock();
-  const server = { first: 'ann', isOld: false, onRequest: (): void => undefined };
+  const server = { first: 'ann', isFull: false, onRequest: (): void => undefined };
   const requests: string[] = [];
   const respond = (request: string): ScheduleCalendar => {
     const response = calendar(server.first);
@@ -54,7 +54,7 @@ function setUp() {
   const transport = createRouterTransport(({ service }) =>
     service(OnCallService, {
       listSchedules: () =>
-        server.isOld
+        server.isFull
           ? { schedules: [encodeSchedule(respond('list').schedule)] }
           : { calendars: [encodeCalendar(respond('list'))] },
       getSchedule: () => ({ calendar: encodeCalendar(respond('get')) }),
@@ -119,9 +119,9 @@ it('keeps a copy whose update fails, marks it as outdated, and tries again', asy
   expect([await first(), await read()]).toMatchObject(['cat', { isOutdated: false }]);
 });
 
-it('asks an older server for each schedule', async () => {
+it('asks for each schedule whose shifts did not fit into the list', async () => {
   const { clock, server, requests, first } = setUp();
-  server.isOld = true;
+  server.isFull = true;
   await clock.pass(minute);
   expect([await first(), requests]).toEqual(['ann', ['list', 'get']]);
 });

@@ -39,8 +39,6 @@ function setUp() {
     messages: {
       ...script.server.messages,
       react: ({ emoji, remove }) => accept(remove ? 'unreact' : 'react', emoji),
-      vote: () => Promise.reject(refusal(Code.Unimplemented, 'METHOD_UNKNOWN')),
-      getMessages: () => ({ messages: [{ ...stored(), reactions: [{ emoji: '1️⃣', count: 1, own: true }] }] }),
       deleteMessages: ({ seqs }) => accept('delete', seqs.length),
       sendMessage: ({ text }) => accept('send', text).then(() => ({ message: stored() })),
       editMessage: async ({ text, clientEditId, base }) => {
@@ -252,15 +250,6 @@ it('does not bring a reaction back with a response that is older than the events
   await outbox.change(vote);
   await expect.poll(() => outbox.changes).toEqual([]);
   expect(shown().reactions).toBeUndefined();
-});
-
-it('replaces a single choice by reactions on a node of 0.3', async () => {
-  const { state, done, openTab } = setUp();
-  state.text = '🔘 When?\n1️⃣ Now\n2️⃣ Later';
-  const { outbox, deliver } = await openTab();
-  await outbox.change({ kind: 'vote', ...place, optionId: 2, remove: false });
-  await deliver();
-  expect(done).toEqual(['react 2️⃣', 'unreact 1️⃣']);
 });
 
 it('sends the edited text of a waiting poll, and not its earlier content', async () => {

@@ -71,7 +71,7 @@ export function view({ record, state, problem, sentBytes }: OutboxItem): OutboxE
   };
 }
 
-/** A server has the message. The entry only remains to tell the sender that it is not urgent. */
+/** Reads an entry that an older client has stored: a server has the message, but not as an urgent one. */
 export function hasLostUrgency({ problem }: OutboxEntry): boolean {
   return problem?.reason === 'URGENCY_LOST';
 }

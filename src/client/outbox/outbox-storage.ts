@@ -78,7 +78,7 @@ export class MemoryOutboxStorage implements OutboxStorage {
   }
 }
 
-/** Version 0.3 would send such a record as an ordinary message, so shared storages keep it out of its sight. */
-export function needsNewClient({ change, content }: OutboxRecord): boolean {
+/** Whether storages file the record under `change`. That is part of their format, which tabs and processes share. */
+export function isFiledAsChange({ change, content }: OutboxRecord): boolean {
   return change !== undefined || content?.type === 'urgent';
 }

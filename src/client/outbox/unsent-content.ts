@@ -5,7 +5,7 @@ import type { LegacyMessage } from '../../model/content/legacy.js';
 
 type Unsent = LegacyMessage & { readonly content?: ContentInput | undefined };
 
-/** The content to send. An edit of the waiting text outdates a poll or a call, also in a tab of version 0.3. */
+/** The content to send. An edit of the waiting text outdates a poll or a call. */
 export function currentContent({ text, content }: Unsent): ContentInput | undefined {
   return textWith(content, text) === text ? content : undefined;
 }

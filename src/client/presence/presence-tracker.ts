@@ -1,7 +1,6 @@
 import { Observable } from '../async/observable.js';
 import type { ChatClient } from '../chat-client.js';
 import { ClientError } from '../client-error.js';
-import { isUnknownMethod } from '../rpc/older-servers.js';
 import type { ChatEvent, Presence } from '../types.js';
 
 /** Milliseconds between two requests for everybody on the screen, if the event stream reports changes, and if not. */
@@ -29,8 +28,6 @@ export class PresenceTracker {
   private isUsed = false;
   /** Whether the event stream reports changes. */
   private reported = false;
-  /** False for older servers. */
-  private supported = true;
 
   constructor(
     private readonly client: Pick<ChatClient, 'people' | 'clock'>,
@@ -75,7 +72,7 @@ export class PresenceTracker {
   active(): void {
     this.isUsed = true;
     const now = this.client.clock.now();
-    if (!this.supported || now < this.told + activePause) return;
+    if (now < this.told + activePause) return;
     this.told = now;
     // The next request says so, and learns what was not reported in the meantime.
     if (this.asking) this.refresh();
@@ -89,7 +86,7 @@ export class PresenceTracker {
     const { client, signal, watched } = this;
     // Wait until everything is drawn, and then send one request.
     await Promise.resolve();
-    while (watched.size > 0 && this.supported && !signal.aborted) {
+    while (watched.size > 0 && !signal.aborted) {
       await this.question();
       await client.clock.wait(this.reported ? intervals.reported : intervals.unreported, signal);
     }
@@ -99,7 +96,7 @@ export class PresenceTracker {
   private async question(): Promise<void> {
     const { client, signal, isUsed: active } = this;
     const ids = [...this.watched.keys()].slice(0, most);
-    if (ids.length === 0 || !this.supported || signal.aborted) return;
+    if (ids.length === 0 || signal.aborted) return;
     this.isUsed = false;
     if (active) this.told = client.clock.now();
     try {
@@ -132,6 +129,5 @@ export class PresenceTracker {
       this.known.clear();
       this.view.changed();
     }
-    if (isUnknownMethod(error)) this.supported = false;
   }
 }

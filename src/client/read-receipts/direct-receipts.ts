@@ -117,7 +117,7 @@ export class DirectReceipts {
       if (withheld || readSeq === 0) this.forget(conversationId);
       else this.learn(conversationId, readSeq);
     } catch (error) {
-      // Older servers don't support this. After other errors, the next connection tries again.
+      // The next connection tries again.
       if (!(error instanceof ClientError)) throw error;
     }
   }

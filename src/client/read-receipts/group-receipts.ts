@@ -114,7 +114,7 @@ export class GroupReceipts {
       this.view.changed();
     } catch (error) {
       if (!(error instanceof ClientError)) throw error;
-      if (error.final || error.reason === 'UNIMPLEMENTED') raise(this.refused, message);
+      if (error.final) raise(this.refused, message);
       else this.asked.delete(line);
     }
   }

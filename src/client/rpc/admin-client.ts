@@ -35,10 +35,9 @@ import type {
   Time,
 } from '../types.js';
 import { partsOf } from './account-file.js';
-import { ServiceClient, unary } from './service-client.js';
+import { ServiceClient } from './service-client.js';
 import type { Requester } from './service-client.js';
 import { decodeServiceInfo } from './service-info.js';
-import { requireStoredLayout } from './stored-layout.js';
 
 /** Reasons of refusals for want of a role. */
 const rolesMissing: ReadonlySet<string> = new Set(['ADMINISTRATORS_ONLY', 'SERVICE_OWNERS_ONLY']);
@@ -285,16 +284,8 @@ export class AdminClient extends ServiceClient<Requester> {
     } = {},
     options: RequestOptions = {},
   ): Promise<ServiceInvitation & { readonly link: string }> {
-    const { role, groups = [] } = request;
-    const create = unary(rpc.createServiceInvitation, {
-      ...request,
-      role: role && serviceRoles.valueOf(role),
-    });
-    const { invitation, link } = await this.failover.repeat(async (server, call) => {
-      // A server that would ignore the groups does not know this method.
-      if (groups.length > 0) await unary(rpc.getServiceSetup, {})(server, call);
-      return create(server, call);
-    }, options);
+    const query = { ...request, role: request.role && serviceRoles.valueOf(request.role) };
+    const { invitation, link } = await this.repeat(rpc.createServiceInvitation, query, options);
     return { ...decodeServiceInvitation(requiredField(invitation)), link };
   }
 
@@ -319,9 +310,7 @@ export class AdminClient extends ServiceClient<Requester> {
       completeStep: completeStep && setupStepNames.valueOf(completeStep),
       finishGuide,
     };
-    const setup = decodeSetup(await this.repeat(rpc.updateServiceSetup, query, options));
-    requireStoredLayout(defaultLayout, setup.defaultLayout);
-    return setup;
+    return decodeSetup(await this.repeat(rpc.updateServiceSetup, query, options));
   }
 
   /** Lists invitations that still work, latest first. */

@@ -1,5 +1,4 @@
 import { create } from '@bufbuild/protobuf';
-import { Code } from '@connectrpc/connect';
 import { BotSchema, BotService, BotTokenSchema, HookSchema } from '../../api/holdfast/v1/bot_pb.js';
 import type { Bot as ApiBot, BotToken as ApiToken, Hook as ApiHook } from '../../api/holdfast/v1/bot_pb.js';
 import type {
@@ -12,7 +11,6 @@ import type {
   NewBotToken,
 } from '../../model/bots.js';
 import { eventNames, reachNames, scopeNames } from '../../wire/bot-names.js';
-import { ClientError } from '../client-error.js';
 import { pick, pickIfSet } from '../codec/pick.js';
 import type { ExtensibleClient, Failover } from '../transport/failover.js';
 import { ServiceClient } from './service-client.js';
@@ -100,23 +98,6 @@ export class BotClient extends ServiceClient {
       urgentAlerts,
       urgent,
     });
-    if (info && ((urgent && !info.urgent) || (urgentAlerts && !info.urgentAlerts))) {
-      // An older server has ignored the setting, so this webhook would wake nobody.
-      await this.revokeToken(name, info.id);
-      throw new ClientError(
-        Code.FailedPrecondition,
-        'UPGRADE_UNFINISHED',
-        `This server doesn't support urgent ${urgent ? 'webhooks' : 'alerts'}. Upgrade all servers first.`,
-      );
-    }
-    if (options.reach === 'all' && info && reachNames.nameOf(info.reach) === undefined) {
-      await this.revokeToken(name, info.id);
-      throw new ClientError(
-        Code.FailedPrecondition,
-        'UPGRADE_UNFINISHED',
-        "This server doesn't support bots in more than one channel. Upgrade all servers first.",
-      );
-    }
     return { ...decodeToken(info), token, webhookUrls };
   }
 

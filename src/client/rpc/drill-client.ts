@@ -78,7 +78,7 @@ export class DrillClient extends ServiceClient {
     return (await this.pending(options)) !== undefined;
   }
 
-  /** The newest drill that waits for the user. From a 0.4 server, both of its numbers are 0. */
+  /** The newest drill that waits for the user. */
   async pending(options: RequestOptions = {}): Promise<PendingDrill | undefined> {
     const reply = await this.repeat(rpc.getPendingDrill, {}, options);
     return reply.pending ? pick(reply, 'createTime', 'ringSeconds') : undefined;

@@ -20,7 +20,6 @@ import type {
   PageRequest,
   Time,
 } from '../types.js';
-import { allPages } from './all-pages.js';
 import { ServiceClient, unary } from './service-client.js';
 
 type Membership = { readonly conversationId: string; readonly username: string };
@@ -70,7 +69,7 @@ export class GroupClient extends ServiceClient {
 
   /**
    * Open groups whose handle matches a pattern: '*' stands for any characters, '?' for one. `text`: finds words of handles
-   * and titles instead. Older servers ignore it and use the pattern.
+   * and titles instead.
    */
   async list(
     request: PageRequest & { readonly pattern: string; readonly text?: string },
@@ -83,13 +82,8 @@ export class GroupClient extends ServiceClient {
 
   /** The open group with this id. Undefined for a private group and for an unknown id. */
   async findOpen(conversationId: string, options: RequestOptions = {}): Promise<GroupSummary | undefined> {
-    const [found] = await allPages(async (page) => {
-      const reply = await this.repeat(rpc.listGroups, { conversationId, ...page }, options);
-      // Older servers ignore the id, and list other groups too.
-      const items = reply.groups.map(decodeSummary).filter(({ id }) => id === conversationId);
-      return { items, nextPageToken: items.length > 0 ? '' : reply.nextPageToken };
-    });
-    return found;
+    const { groups } = await this.repeat(rpc.listGroups, { conversationId }, options);
+    return groups.map(decodeSummary)[0];
   }
 
   async join(target: JoinTarget, options: RequestOptions = {}): Promise<Conversation> {
@@ -153,7 +147,7 @@ export class GroupClient extends ServiceClient {
 
   /**
    * Members whose username matches a pattern, ordered by username. `text`: searches names like `people.find`
-   * instead; older servers use the pattern. `banned`: lists banned people instead of members.
+   * instead. `banned`: lists banned people instead of members.
    */
   async listMembers(
     request: PageRequest & {

@@ -1,14 +1,12 @@
 import { MessageService } from '../../api/holdfast/v1/message_pb.js';
 import type { ContentInput } from '../../model/content/content.js';
-import { voteEmoji } from '../../model/content/fallback.js';
+import { textWith } from '../../model/content/fallback.js';
 import type { EditBase } from '../../model/edit-base.js';
-import { ClientError } from '../client-error.js';
+import { encodeContent } from '../../wire/content.js';
 import { decodeMember } from '../codec/decode-group.js';
 import { decodeMessage } from '../codec/decode.js';
-import { encodeWithFallback } from '../codec/encode.js';
 import { pick } from '../codec/pick.js';
 import { requiredField } from '../codec/required-field.js';
-import { pollIn } from '../rules/poll-changes.js';
 import type { RequestOptions } from '../transport/failover.js';
 import type { Member, Message, MessageName, MessageVersion, Page, PageRequest } from '../types.js';
 import { ServiceClient } from './service-client.js';
@@ -50,13 +48,13 @@ export class MessageChangeClient extends ServiceClient {
     const { conversationId, seq, text, content, base } = request;
     const { clientEditId = this.failover.parts.random.id() } = request;
     // In `{ ...message, text }`, the content is the outdated one.
-    const typed = content && content.type !== 'urgent' ? encodeWithFallback(content) : undefined;
+    const isCurrent = content && content.type !== 'urgent' && (text === '' || text === textWith(content, text));
     const query = {
       conversationId,
       seq,
       text,
       clientEditId,
-      ...((text === '' || text === typed?.text || content?.type === 'buttons') && typed),
+      ...(isCurrent && { content: encodeContent(content) }),
       base: base && encodeBase(base),
     };
     return decodeMessage(requiredField((await this.repeat(rpc.editMessage, query, options)).message));
@@ -101,20 +99,7 @@ export class MessageChangeClient extends ServiceClient {
     request: MessageName & { readonly optionId: number; readonly remove?: boolean },
     options: RequestOptions = {},
   ): Promise<void> {
-    const { conversationId, seq, optionId, remove = false } = request;
-    try {
-      await this.repeat(rpc.vote, request, options);
-    } catch (error) {
-      const emoji = legacyVote(error, optionId);
-      // Nodes of 0.3 leave the single choice to their clients.
-      const [message] = remove ? [] : await this.get({ conversationId, seqs: [seq] }, options);
-      const poll = pollIn(message);
-      await this.react({ conversationId, seq, emoji, remove }, options);
-      for (const [at, other] of voteEmoji.entries()) {
-        if (poll?.single && poll.options[at]?.own && other !== emoji)
-          await this.react({ conversationId, seq, emoji: other, remove: true }, options);
-      }
-    }
+    await this.repeat(rpc.vote, request, options);
   }
 
   /** The people who have chosen an option, earliest first. */
@@ -122,12 +107,8 @@ export class MessageChangeClient extends ServiceClient {
     request: MessageName & PageRequest & { readonly optionId: number },
     options: RequestOptions = {},
   ): Promise<Page<Member>> {
-    try {
-      const { members, nextPageToken } = await this.repeat(rpc.listVoters, request, options);
-      return { items: members.map(decodeMember), nextPageToken };
-    } catch (error) {
-      return this.listReactions({ ...request, emoji: legacyVote(error, request.optionId) }, options);
-    }
+    const { members, nextPageToken } = await this.repeat(rpc.listVoters, request, options);
+    return { items: members.map(decodeMember), nextPageToken };
   }
 
   /** Ends the voting for good, and returns the poll with its final counts. For its author and for moderators. */
@@ -164,19 +145,6 @@ export class MessageChangeClient extends ServiceClient {
     }));
     return { pinned, unreadableSeqs: reply.unreadableSeqs.map(Number) };
   }
-}
-
-/**
- * The reaction for an option if a node of 0.3 has refused the method, since ids are positions while such a node runs.
- * Throws any other error again.
- */
-function legacyVote(error: unknown, optionId: number): string {
-  const emoji = voteEmoji[optionId - 1];
-  // UNIMPLEMENTED is not enough: a proxy's 404 causes it too.
-  const isOld =
-    error instanceof ClientError && ['METHOD_UNKNOWN', 'UPGRADE_UNFINISHED'].includes(error.reason);
-  if (!isOld || emoji === undefined) throw error;
-  return emoji;
 }
 
 function encodeBase({ clientEditId, editTime }: EditBase) {

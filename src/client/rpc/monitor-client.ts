@@ -12,10 +12,8 @@ import type {
 } from '../../model/content/monitors.js';
 import { heartbeatLimits } from '../../model/content/monitors.js';
 import { heartbeatProblems, heartbeatStates, sourceKinds } from '../../wire/monitor-names.js';
-import { ClientError } from '../client-error.js';
 import { pick, pickIfSet } from '../codec/pick.js';
 import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
-import { serverTooOldFor } from './older-servers.js';
 import { ServiceClient } from './service-client.js';
 
 export { heartbeatLimits, heartbeatNamePattern, windowLimits } from '../../model/content/monitors.js';
@@ -62,10 +60,7 @@ export class MonitorClient extends ServiceClient {
       rpc.createHeartbeatMonitor,
       { ...settings, conversationId },
       options,
-    ).catch((error: unknown) => {
-      if (!hasIgnoredCron(settings, error)) throw error;
-      throw serverTooOldFor('cron lines');
-    });
+    );
     return { monitor: decodeMonitor(monitor), urls };
   }
 
@@ -123,17 +118,6 @@ export class MonitorClient extends ServiceClient {
   }
 }
 
-/** An older server ignores the cron line, and complains about the missing period. */
-function hasIgnoredCron({ cron, graceSeconds }: HeartbeatSettings, error: unknown): boolean {
-  const { minSeconds, maxGraceSeconds } = heartbeatLimits;
-  const isGraceValid = graceSeconds === 0 || (graceSeconds >= minSeconds && graceSeconds <= maxGraceSeconds);
-  return (
-    Boolean(cron?.trim()) &&
-    isGraceValid &&
-    error instanceof ClientError &&
-    error.reason === 'HEARTBEAT_TIMES_INVALID'
-  );
-}
 
 function decodeMonitor(given: api.HeartbeatMonitor | undefined): HeartbeatMonitor {
   const monitor = given ?? create(api.HeartbeatMonitorSchema);

@@ -1,5 +1,4 @@
 import { OnCallService } from '../../api/holdfast/v1/on_call_pb.js';
-import { hasLayerOptions } from '../../model/content/on-call.js';
 import type {
   EditTiming,
   NewOverride,
@@ -12,7 +11,6 @@ import type {
   ScheduleSettings,
   ShiftPart,
 } from '../../model/content/on-call.js';
-import { day } from '../../platform/time/durations.js';
 import {
   decodeCalendar,
   decodeOverride,
@@ -25,7 +23,6 @@ import {
 import { pick } from '../codec/pick.js';
 import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
 import type { Time } from '../types.js';
-import { serverTooOldFor } from './older-servers.js';
 import { ServiceClient } from './service-client.js';
 
 export type * from '../../model/content/on-call.js';
@@ -37,9 +34,6 @@ const rpc = OnCallService.method;
 
 /** On-call schedules, named without `@`. The event `schedulesChanged` reports changes. Methods throw as those of `ChatClient`. */
 export class OnCallClient extends ServiceClient {
-  /** A server has accepted an option that version 0.5.0 lacks, so all of its nodes know them. */
-  private isUpgraded = false;
-
   static of(client: ExtensibleClient): OnCallClient {
     return client.extend((failover) => new OnCallClient(failover));
   }
@@ -59,7 +53,7 @@ export class OnCallClient extends ServiceClient {
   ): Promise<readonly ScheduleCalendar[]> {
     const reply = await this.repeat(rpc.listSchedules, period, options);
     const calendars = reply.calendars.map(decodeCalendar);
-    // Their shifts didn't fit, or the server runs 0.5.0, which ignores the period.
+    // Their shifts didn't fit.
     for (const { name } of reply.schedules.map(decodeSchedule))
       calendars.push(await this.get(name, period, options));
     return calendars;
@@ -81,11 +75,6 @@ export class OnCallClient extends ServiceClient {
       options,
     );
     const calendar = decodeCalendar(reply.calendar);
-    const isDated = (period.effectiveTime ?? 0) > calendar.now;
-    if (isDated || settings.layers.some(hasLayerOptions)) {
-      if (!reply.effectiveTime) throw serverTooOldFor('these options of a schedule');
-      this.isUpgraded ||= calendar.schedule.version > 0 || !isDated;
-    }
     const changes = reply.changes.map((change) => pick(change, 'username', 'time'));
     return { ...calendar, affected: reply.affected, changes };
   }
@@ -102,7 +91,6 @@ export class OnCallClient extends ServiceClient {
   }
 
   async create(settings: ScheduleSettings, options: RequestOptions = {}): Promise<ScheduleCalendar> {
-    await this.requireOptions(settings, undefined, options);
     return decodeCalendar(
       (await this.once(rpc.createSchedule, { settings: encodeSettings(settings) }, options)).calendar,
     );
@@ -114,12 +102,12 @@ export class OnCallClient extends ServiceClient {
     version: number,
     { effectiveTime, replacesPlanned = false, ...options }: EditTiming & RequestOptions = {},
   ): Promise<ScheduleCalendar> {
-    await this.requireOptions(settings, effectiveTime, options);
     const request = {
       settings: encodeSettings(settings),
       version,
       effectiveTime,
       replacesPlanned,
+      // Servers of 0.6.0 need the flag.
       knowsLayerOptions: true,
     };
     return decodeCalendar((await this.once(rpc.updateSchedule, request, options)).calendar);
@@ -136,10 +124,6 @@ export class OnCallClient extends ServiceClient {
 
   /** To give a shift to somebody else, pass it with their username. */
   async override(name: string, shift: NewOverride, options: RequestOptions = {}): Promise<Override> {
-    if (shift.replaces && !this.isUpgraded) {
-      const { schedule, now } = await this.get(name, {}, options);
-      await this.requireOptions(schedule, now + day, options);
-    }
     const request = { name, shift: encodeShiftPart(shift), replaces: shift.replaces ?? '' };
     return decodeOverride((await this.once(rpc.addOverride, request, options)).override);
   }
@@ -180,15 +164,5 @@ export class OnCallClient extends ServiceClient {
   /** Returns whether there was such a feed. */
   async revokeFeed(schedule: string, options: RequestOptions = {}): Promise<boolean> {
     return (await this.repeat(rpc.revokeCalendarFeed, { schedule }, options)).revoked;
-  }
-
-  /** Version 0.5.0 would ignore a date or a newer option, and save the rest. A preview finds that out without a change. */
-  private async requireOptions(
-    settings: ScheduleSettings,
-    effectiveTime: Time | undefined,
-    options: RequestOptions,
-  ): Promise<void> {
-    if (!this.isUpgraded && (effectiveTime !== undefined || settings.layers.some(hasLayerOptions)))
-      await this.preview(settings, { effectiveTime }, options);
   }
 }

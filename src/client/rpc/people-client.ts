@@ -1,9 +1,7 @@
 import { timestampFromMs } from '@bufbuild/protobuf/wkt';
-import { Code } from '@connectrpc/connect';
 import { PeopleService } from '../../api/holdfast/v1/people_pb.js';
 import type { Profile as ApiProfile } from '../../api/holdfast/v1/people_pb.js';
 import { presences } from '../../wire/names.js';
-import { ClientError } from '../client-error.js';
 import { pick, pickIfSet } from '../codec/pick.js';
 import { requiredField } from '../codec/required-field.js';
 import type { RequestOptions } from '../transport/failover.js';
@@ -12,18 +10,12 @@ import { ServiceClient } from './service-client.js';
 
 const rpc = PeopleService.method;
 
-const tooOld =
-  "This server can't store a title, a time zone or a status's expiry yet. Ask an admin to upgrade it.";
-
 /**
  * The API's methods for profiles, presence and privacy. They throw the same errors as the methods of
  * `ChatClient`.
  */
 export class PeopleClient extends ServiceClient {
-  /**
-   * Changes the user's own profile. Missing fields stay as they are; '' removes one. Throws UPGRADE_UNFINISHED if the
-   * server is too old for a title, a time zone or an expiry. It may have stored the other fields then.
-   */
+  /** Changes the user's own profile. Missing fields stay as they are; '' removes one. */
   async setProfile(
     request: {
       readonly displayName?: string;
@@ -46,15 +38,7 @@ export class PeopleClient extends ServiceClient {
       pictureFileId,
       ...(end !== undefined && { statusExpireTime: timestampFromMs(end) }),
     };
-    const profile = decodeProfile(requiredField((await this.repeat(rpc.setProfile, query, options)).profile));
-    // Older servers ignore fields that they don't know.
-    const isIgnored = [
-      rest.title?.trim() && !profile.title,
-      rest.timeZone && !profile.timeZone,
-      end && profile.status && !profile.statusExpireTime,
-    ].some(Boolean);
-    if (isIgnored) throw new ClientError(Code.FailedPrecondition, 'UPGRADE_UNFINISHED', tooOld);
-    return profile;
+    return decodeProfile(requiredField((await this.repeat(rpc.setProfile, query, options)).profile));
   }
 
   /** One profile for each id, in the same order; at most 200. */

@@ -26,7 +26,7 @@ export class PersonalClient extends ServiceClient {
     await this.repeat(rpc.markUnread, { conversationId }, options);
   }
 
-  /** Counts this message and the later ones as unread again. Servers of 0.3.0 only mark the conversation. */
+  /** Counts this message and the later ones as unread again. */
   async markUnreadFrom({ conversationId, seq }: MessageName, options: RequestOptions = {}): Promise<void> {
     await this.repeat(rpc.markUnread, { conversationId, fromSeq: seq }, options);
   }

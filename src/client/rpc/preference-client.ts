@@ -3,7 +3,6 @@ import type { Layout, Preferences } from '../../model/layout.js';
 import { layouts } from '../../wire/layouts.js';
 import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
 import { ServiceClient } from './service-client.js';
-import { requireStoredLayout } from './stored-layout.js';
 
 const rpc = PreferenceService.method;
 
@@ -24,6 +23,5 @@ export class PreferenceClient extends ServiceClient {
   /** Undefined: the service's default. */
   async setLayout(layout: Layout | undefined, options: RequestOptions = {}): Promise<void> {
     await this.repeat(rpc.setLayout, { layout: layout && layouts.valueOf(layout) }, options);
-    if (layout === 'standard') requireStoredLayout(layout, (await this.get(options)).layout);
   }
 }

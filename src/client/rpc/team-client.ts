@@ -7,7 +7,7 @@ import { pick, pickIfSet } from '../codec/pick.js';
 import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
 import { allPages } from './all-pages.js';
 import { GroupClient } from './group-client.js';
-import { isUnknownMethod, unless } from './older-servers.js';
+import { unless } from '../async/unless.js';
 import { ServiceClient } from './service-client.js';
 
 export { maxTeamMembers, maxTeams } from '../../model/teams.js';
@@ -25,15 +25,15 @@ export class TeamClient extends ServiceClient {
     return client.extend((failover) => new TeamClient(failover));
   }
 
-  /** Ordered by name. Empty for guests, and if the server has no teams yet. */
+  /** Ordered by name. Empty for guests. */
   async list(options: RequestOptions = {}): Promise<readonly TeamSummary[]> {
-    const reply = await unless(hasNoTeams, this.repeat(rpc.listTeams, {}, options));
+    const reply = await unless(isForMembers, this.repeat(rpc.listTeams, {}, options));
     return reply?.teams.map(decodeSummary) ?? [];
   }
 
-  /** A person's teams, and the schedules they're on call for. Empty for guests, and if the server is too old to tell. */
+  /** A person's teams, and the schedules they're on call for. Empty for guests. */
   async listOf(memberId: string, options: RequestOptions = {}): Promise<readonly TeamSummary[]> {
-    const reply = await unless(hasNoTeams, this.repeat(rpc.listTeams, { memberId }, options));
+    const reply = await unless(isForMembers, this.repeat(rpc.listTeams, { memberId }, options));
     return reply?.teams.filter(({ hasMember }) => hasMember).map(decodeSummary) ?? [];
   }
 
@@ -122,8 +122,8 @@ function decodeTeam({ team }: { readonly team?: ApiTeam | undefined }): Team {
   };
 }
 
-function hasNoTeams(error: unknown): boolean {
-  return isUnknownMethod(error) || (error instanceof ClientError && error.reason === 'MEMBERS_ONLY');
+function isForMembers(error: unknown): boolean {
+  return error instanceof ClientError && error.reason === 'MEMBERS_ONLY';
 }
 
 function isForModerators(error: unknown): boolean {

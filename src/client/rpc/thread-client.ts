@@ -19,7 +19,7 @@ export type ThreadQuery = {
   readonly followed?: boolean | undefined;
   /** Only followed threads with unread answers. */
   readonly unread?: boolean | undefined;
-  /** Adds the latest replies to each thread. Nodes of 0.3 return none. */
+  /** Adds the latest replies to each thread. */
   readonly latestReplies?: boolean | undefined;
 };
 

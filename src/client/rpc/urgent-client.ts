@@ -1,4 +1,3 @@
-import { Code } from '@connectrpc/connect';
 import { UrgentService } from '../../api/holdfast/v1/urgent_pb.js';
 import type * as api from '../../api/holdfast/v1/urgent_pb.js';
 import type {
@@ -35,13 +34,11 @@ import {
   encodeSharedPolicy,
   urgentReaches,
 } from '../../wire/urgent.js';
-import { ClientError } from '../client-error.js';
 import { decodeMessage } from '../codec/decode.js';
 import { pick, pickIfSet } from '../codec/pick.js';
 import { requiredField } from '../codec/required-field.js';
 import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
 import type { Message } from '../types.js';
-import { isUnknownMethod, unless } from './older-servers.js';
 import { ServiceClient } from './service-client.js';
 
 export { alertLimits } from '../../model/content/alert-limits.js';
@@ -173,15 +170,14 @@ export class UrgentClient extends ServiceClient {
     };
   }
 
-  /** One page of the attempts to notify people, oldest first. Empty if the server is too old to record them. */
+  /** One page of the attempts to notify people, oldest first. */
   async listTimeline(
     target: UrgentTarget,
     pageToken = '',
     options: RequestOptions = {},
   ): Promise<UrgentTimelinePage> {
     const request = { ...target, pageToken, pageSize: 200 };
-    const page = await unless(isUnknownMethod, this.repeat(rpc.listUrgentTimeline, request, options));
-    if (!page) return { entries: [], nextPageToken: '', deliveriesWithheld: false };
+    const page = await this.repeat(rpc.listUrgentTimeline, request, options);
     const entries = page.entries.flatMap((entry) => decodeTimelineEntry(entry) ?? []);
     return { entries, ...pick(page, 'nextPageToken', 'deliveriesWithheld') };
   }
@@ -223,15 +219,7 @@ export class UrgentClient extends ServiceClient {
     policy: EscalationPolicy,
     options: RequestOptions = {},
   ): Promise<EscalationPolicy> {
-    // Version 0.5.0 would ignore these fields, and save a policy without its steps.
-    if (
-      Boolean(policy.shared) ||
-      Boolean(policy.repeats) ||
-      policy.steps.some(({ nextIn }) => nextIn?.length)
-    )
-      await this.listSharedPolicies(options).catch((error: unknown) => {
-        if (!(error instanceof ClientError) || error.code !== Code.PermissionDenied) throw error;
-      });
+    // Servers of 0.6.0 need the flag.
     const request = { conversationId, policy: encodePolicy(policy), knowsNextIn: true };
     return decodePolicy(requiredField((await this.repeat(rpc.setEscalationPolicy, request, options)).policy));
   }

@@ -51,7 +51,7 @@ it('follows the ids of an event from before the options were reordered', () => {
   expect(shown(withMarks(messageWith(), event, 'other'))).toEqual(['1 own', '7']);
 });
 
-it('counts the reactions that a node of 0.3 reports', () => {
+it('counts the reactions of a poll that is stored as a text', () => {
   const event = {
     ...marked,
     reactions: [{ emoji: '2️⃣', count: 3 }],

@@ -9,7 +9,7 @@ export function pollIn(message: Pick<Message, 'content'> | undefined): Poll | un
   return message?.content?.type === 'poll' ? message.content : undefined;
 }
 
-/** The id of the option for which a reaction votes. Nodes of 0.3 name only the emoji. */
+/** The id of the option for which a reaction votes. For a poll that is stored as a text, the servers name only the emoji. */
 export function optionIdOf(
   poll: Poll | undefined,
   { emoji, optionId }: Pick<Reacted, 'emoji' | 'optionId'>,

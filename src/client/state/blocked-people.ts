@@ -54,7 +54,7 @@ export class BlockedPeople {
     this.names = new Set(names);
   }
 
-  /** Errors change nothing: older servers have no blocks. */
+  /** Errors change nothing. */
   async load(): Promise<void> {
     await this.list.load();
   }

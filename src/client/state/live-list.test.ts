@@ -137,10 +137,8 @@ it('repeats a failed load even if a page was added meanwhile', async () => {
   expect(requests).toHaveLength(2);
 });
 
-it.each([
-  new ClientError(Code.Unimplemented, 'UNIMPLEMENTED', ''),
-  new ClientError(Code.PermissionDenied, 'REFUSED', ''),
-])('does not repeat a load that fails with $reason', async (error) => {
+it('does not repeat a load that is refused', async () => {
+  const error = new ClientError(Code.PermissionDenied, 'REFUSED', '');
   const { list, requests, respond, pass } = await start();
   await respond(error);
   await pass(60_000);

@@ -176,7 +176,7 @@ export class LiveList<T> {
   }
 }
 
-/** Whether a list repeats a load that has failed with this error. Only a new connection helps with an older server. */
+/** Whether a list repeats a load that has failed with this error. */
 export function isRetried(error: ClientError): boolean {
-  return !error.final && !error.sessionOver && error.reason !== 'UNIMPLEMENTED';
+  return !error.final && !error.sessionOver;
 }

@@ -1,6 +1,5 @@
-import { isEncrypted } from '../../model/content/encryption.js';
 import type { Clock } from '../async/clock.js';
-import { cacheFormat, cacheKey, encryptedCacheFormat, messagesIn } from '../cache/cached-chat.js';
+import { cacheFormat, cacheKey, messagesIn } from '../cache/cached-chat.js';
 import type { CachedChat, CachedOverview } from '../cache/cached-chat.js';
 import type { ConversationList } from '../conversations/conversation-list.js';
 import type { ReadMarks } from '../conversations/read-marks.js';
@@ -66,9 +65,8 @@ export class ModelCache {
     const kept = [...all.values()].flatMap((timeline) => timeline.keep() ?? []);
     const conversations = list.sorted().slice(0, mostListed);
     const writers = kept.flatMap((one) => [...messagesIn(one), ...one.quoted].flatMap(peopleInMessage));
-    const ids = [...conversations.map(({ id }) => id), ...kept.map(({ conversationId }) => conversationId)];
     const overview: CachedOverview = {
-      format: ids.some(isEncrypted) ? encryptedCacheFormat : cacheFormat,
+      format: cacheFormat,
       time: clock.time(),
       position,
       conversations,

@@ -55,7 +55,7 @@ export class OwnQuietHours {
     this.list.set([await QuietHoursClient.of(this.client).update(wish, { signal })]);
   }
 
-  /** Errors change nothing: older servers have no quiet hours. */
+  /** Errors change nothing. */
   async load(): Promise<void> {
     await this.list.load();
   }

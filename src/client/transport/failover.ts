@@ -184,10 +184,7 @@ export class Failover {
   /** Interprets an error, and records what it says about the server and the token. */
   judged(server: string, cause: unknown, signal: AbortSignal | undefined): ClientError {
     if (signal?.aborted) throw signal.reason;
-    let error = ClientError.from(cause);
-    // Only a server that knows no generations says this to the scheme of a later one.
-    if (error.reason === 'TOKEN_MALFORMED' && this.rewinds.generation > 0)
-      error = ClientError.ofConnection('SERVER_SUPERSEDED', cause);
+    const error = ClientError.from(cause);
     this.rewinds.learn(error.rewind);
     if (error.serverFailed) this.parts.servers.failed(server);
     else this.parts.servers.answered(server);

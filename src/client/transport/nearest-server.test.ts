@@ -105,7 +105,6 @@ it('measures nothing without a stream, and no other node from a near one', async
 });
 
 const refuse = (code: Code, reason: string) => () => Promise.reject(refusal(code, reason));
-const older = { ping: refuse(Code.Unimplemented, 'METHOD_UNKNOWN') };
 
 it.each<[string, FakeNode[], Partial<ChatClientOptions>?]>([
   ['the gain is small', [{ time: 30 }, { time: 10 }]],
@@ -123,7 +122,6 @@ it.each<[string, FakeNode[], Partial<ChatClientOptions>?]>([
     'the other refuses the session',
     [far, { ...near, cluster: { getStatus: refuse(Code.Unauthenticated, 'SESSION_ENDED') } }],
   ],
-  ['its node runs 0.3.0', [{ ...far, cluster: older }, near]],
   ['moving is turned off', [far, near], { preferNear: false }],
   ['the other is not among the allowed ones', [far, near], { preferNear: ['a'] }],
 ])('stays if %s', async (_, nodes, options) => {

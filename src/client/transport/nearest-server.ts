@@ -89,7 +89,7 @@ export class NearestServer {
     return [...advertised, ...servers.all.filter((server) => !own.includes(server))];
   }
 
-  /** The fastest of some pings. Undefined if one fails, as it does on servers up to 0.3.0. */
+  /** The fastest of some pings. Undefined if one fails. */
   private async measure(server: string, outer: AbortSignal): Promise<Sample | undefined> {
     const { clock } = this.caller.parts;
     let sample: Sample | undefined;

@@ -53,18 +53,6 @@ it('lets a program that stores nothing begin with a number', async () => {
   expect(client.rewinds.latest).toEqual(rewind);
 });
 
-it('is neither served nor logged out by a server that knows no generations', async () => {
-  const { client, onOver } = start(
-    (headers) => {
-      if (headers.get('authorization') !== 'Bearer token')
-        throw refusal(Code.Unauthenticated, 'TOKEN_MALFORMED');
-    },
-    { rewind },
-  );
-  await expect(client.deleteMessages(deletion)).rejects.toMatchObject({ reason: 'SERVER_SUPERSEDED' });
-  expect(onOver).not.toHaveBeenCalled();
-});
-
 it('discards a response of the old history that arrives after the rewind', async () => {
   const { client, onOver } = start(
     () => {

@@ -16,7 +16,7 @@ const proofs = 3;
 const graces = { first: 1_000, longest: 16_000 };
 const movesMemory = 60_000;
 
-/** `refused`: something has responded, such as a server that is too old for `Ping`. */
+/** `refused`: something has responded with an error, such as a proxy. */
 type Outcome = 'ready' | 'unready' | 'refused' | 'silent';
 
 /** Leaves a server that is silent while others answer. It never leaves one without a better one in sight. */

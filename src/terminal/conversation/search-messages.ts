@@ -4,7 +4,6 @@ import type { ChatClient } from '../../client/chat-client.js';
 import { ClientError } from '../../client/client-error.js';
 import { printableExcerpt } from '../../client/display-text/printable-excerpt.js';
 import { parseSearch } from '../../client/input/search-query.js';
-import { isUnknownMethod } from '../../client/rpc/older-servers.js';
 import { SearchClient } from '../../client/rpc/search-client.js';
 import type { SearchRequest } from '../../client/rpc/search-client.js';
 import type { RequestOptions } from '../../client/transport/failover.js';
@@ -24,7 +23,7 @@ const unknownNames = new Set([
   'GROUP_NOT_JOINED',
 ]);
 
-/** Searches while somebody types. Throws ClientError, or Error if the server is too old. */
+/** Searches while somebody types. Throws ClientError. */
 export async function searchMessages(
   client: ChatClient,
   request: SearchRequest,
@@ -39,8 +38,6 @@ export async function searchMessages(
   } catch (error) {
     if (!(error instanceof ClientError)) throw error;
     if (unknownNames.has(error.reason) || error.reason.startsWith('USERNAME_')) return nobody;
-    if (isUnknownMethod(error))
-      throw new Error('This server is too old to search messages.', { cause: error });
     throw error;
   }
 }

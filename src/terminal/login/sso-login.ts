@@ -32,7 +32,7 @@ export class SsoLogin {
   private stop = new AbortController();
 
   constructor(private readonly parts: Parts) {
-    // Older servers do not know this, and others may not answer yet.
+    // The servers may not answer yet.
     SignInClient.of(parts.client)
       .ways()
       .then(

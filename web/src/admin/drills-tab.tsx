@@ -36,7 +36,7 @@ export function DrillsTab() {
   const [days, setDays] = useState('');
   const { busy, problem, run } = useAction();
   const { ask, dialog } = useConfirmation();
-  // With older servers the list stays empty, and sending explains why.
+  // After an error the list stays empty, and sending explains why.
   useEffect(() => void calls.list().then(setList, () => undefined), [calls]);
   const change = (action: () => Promise<unknown>) =>
     void run(async () => {

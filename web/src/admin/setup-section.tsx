@@ -14,7 +14,7 @@ import type { ChosenGroup } from './group-choice.js';
 import { useAdmin } from './use-admin.js';
 import { WorkspaceNameField } from './workspace-name-field.js';
 
-/** The service's name, default layout and default groups. Empty with servers that have none of these. */
+/** The service's name, default layout and default groups. */
 export function SetupSection() {
   const admin = useAdmin();
   const { value } = useLoaded(useCallback(async (signal: AbortSignal) => admin.setup({ signal }), [admin]));

@@ -58,7 +58,6 @@ export function GroupBots({ id, group }: { readonly id: string; readonly group: 
   useEffect(reload, [read, group.memberCount, isOwner]);
   const count = bots?.length ?? 0;
   useEffect(() => {
-    // Older servers know no descriptions.
     if (count > 0)
       void InteractionClient.of(client)
         .listCommands(id)

@@ -2,7 +2,6 @@ import { Code } from '@connectrpc/connect';
 import { CallSignalClient } from '../../../src/client/rpc/call-signal-client.js';
 import type { OwnCallSignal } from '../../../src/client/rpc/call-signal-client.js';
 import { ClientError } from '../../../src/client/client-error.js';
-import { isUnknownMethod } from '../../../src/client/rpc/older-servers.js';
 import { isWith } from '../../../src/client/rules/conversation-names.js';
 import { Observable } from '../../../src/client/async/observable.js';
 import { serverClock } from '../../../src/client/transport/server-clock.js';
@@ -59,7 +58,7 @@ export class CallManager {
   private readonly signals: CallSignalClient;
   private readonly board: Switchboard<WebrtcConnection>;
   private readonly settings: ServiceSettings;
-  // If a record fails, for example during an upgrade, the message still says that there was a call.
+  // If a record fails, the message still says that there was a call.
   private readonly recorder = new CallRecorder({
     now: () => performance.now(),
     record: async (request) =>
@@ -190,15 +189,10 @@ export class CallManager {
   async ring(member: Omit<Invite, 'state'>): Promise<void> {
     const conversationId = this.board.view.call?.conversationId;
     if (conversationId === undefined) return;
-    try {
-      await this.signals.ring(
-        { conversationId, username: member.username, state: 'ringing' },
-        { patience: times.ring },
-      );
-    } catch (error) {
-      if (!isUnknownMethod(error)) throw error;
-      this.say(t('calls.ringsOpenApps'), true);
-    }
+    await this.signals.ring(
+{ conversationId, username: member.username, state: 'ringing' },
+{ patience: times.ring },
+);
     if (this.board.view.call?.conversationId === conversationId) this.board.invite(member);
     this.view.changed();
   }

@@ -76,7 +76,7 @@ export function CallRow({ call, own, message, mayCall, focusable, children }: Ca
   );
 }
 
-/** Older pages don't name their call's message. Then it is the one that was sent as the call began. */
+/** Until a device names the call's message, it is the one that was sent as the call began. */
 function isCallOf({ seq, since }: LiveCall, message: Message): boolean {
   return seq === undefined ? Math.abs(message.createTime - since) < startSpread : seq === message.seq;
 }

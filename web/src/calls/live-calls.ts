@@ -4,7 +4,7 @@ import { useSyncExternalStore } from 'react';
 export type LiveCall = {
   /** In the order of joining, with the user. */
   readonly usernames: readonly string[];
-  /** The number of its message. Older pages don't tell it. */
+  /** The number of its message. Undefined until a device has told it. */
   readonly seq: number | undefined;
   /** When the earliest of its devices joined. */
   readonly since: number;

@@ -24,9 +24,3 @@ it('asks again with growing pauses, and only while there is a connection', async
   await vi.advanceTimersByTimeAsync(0);
   expect(settings.current.enabled).toBe(true);
 });
-
-it('asks an older server once', async () => {
-  const { ask } = failing(Code.Unimplemented);
-  await vi.advanceTimersByTimeAsync(60_000);
-  expect(ask).toHaveBeenCalledTimes(1);
-});

@@ -28,15 +28,15 @@ export class ServiceSettings {
     else clearTimeout(this.timer);
   }
 
-  /** Never fails. Tries again while the connection lasts, except with older servers, which have no calls. */
+  /** Never fails. Tries again while the connection lasts. */
   async load(failures = 0): Promise<void> {
     clearTimeout(this.timer);
     try {
       this.known = await this.signals.settings({ patience: 0 });
       this.onChange();
     } catch (cause) {
-      const { final, sessionOver, reason, retryDelay = 0 } = ClientError.from(cause);
-      if (!this.isOnline || final || sessionOver || reason === 'UNIMPLEMENTED') return;
+      const { final, sessionOver, retryDelay = 0 } = ClientError.from(cause);
+      if (!this.isOnline || final || sessionOver) return;
       clearTimeout(this.timer);
       const pause = Math.max(backOffDelay(failures, pauses), retryDelay);
       this.timer = setTimeout(() => void this.load(failures + 1), pause);

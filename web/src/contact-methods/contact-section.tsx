@@ -1,7 +1,6 @@
 import { useState } from 'react';
 import { contactLimits } from '../../../src/client/rpc/contact-client.js';
 import type { Contacts } from '../../../src/client/rpc/contact-client.js';
-import { isUnsupported } from '../../../src/client/rpc/older-servers.js';
 import { t } from '../i18n/translate.js';
 import { go } from '../navigation/route.js';
 import { useServiceRole } from '../session/service-role.js';
@@ -25,7 +24,7 @@ type Parts = { readonly contacts: Contacts; readonly change: ChangeContacts };
 /** How pages reach the user outside the app, in the order in which they do. */
 export function ContactSection() {
   const [testedId, setTestedId] = useState<string>();
-  const { contacts, change, problem, error } = useContacts(testedId);
+  const { contacts, change, problem } = useContacts(testedId);
   // Without an id, the dialog adds a method.
   const [setup, setSetup] = useState<{ readonly id?: string }>();
   const test = async (id: string) => {
@@ -36,7 +35,7 @@ export function ContactSection() {
     <Section title={t('contact.title')} lead={t('contact.lead')}>
       {!contacts && problem === '' && <PaneLoading />}
       {!contacts && problem !== '' && (
-        <Notice look="warn">{isUnsupported(error) ? t('contact.olderServer') : problem}</Notice>
+        <Notice look="warn">{problem}</Notice>
       )}
       {contacts && (
         <>

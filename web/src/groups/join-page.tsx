@@ -34,7 +34,7 @@ export function JoinPage({ code }: { readonly code: string }) {
     const find = isHandle ? findOpen(client, code) : client.groups.getInvitation(code);
     find.then(setAsked, (error: unknown) => {
       const ended = error instanceof ClientError && error.final;
-      // Older servers can't show the group, but the user can still join it.
+      // After a temporary error, the user can still try to join.
       setAsked(ended ? { state: 'ended', why: error.message } : { state: 'unknown' });
     });
   }, [client, code, isHandle]);

@@ -31,7 +31,6 @@ export function ProviderButtons({
   const [ways, setWays] = useState<SignInWays>();
   const action = useAction();
   useEffect(() => {
-    // Older servers do not know this.
     calls.ways().then(
       (found) => {
         setWays(found);

@@ -1,6 +1,4 @@
 import { expect, it } from 'vitest';
-import { Code } from '@connectrpc/connect';
-import { ClientError } from '../../../src/client/client-error.js';
 import type { PeopleClient } from '../../../src/client/rpc/people-client.js';
 import { profileOf } from '../../../src/client/people.js';
 import type { Account, Profile } from '../../../src/client/types.js';
@@ -15,21 +13,21 @@ function account(username: string): Account {
 }
 
 const zed = profileOf(account('zed'));
-/** Of a server without display names. */
-const unknown = () => Promise.reject(new ClientError(Code.Unimplemented, 'METHOD_UNKNOWN', ''));
 
 /** Answers like a server, two names a page, and an empty page before the last one. */
 function server(asked: string[] = []) {
-  return {
-    people: { find: unknown } as unknown as PeopleClient,
-    listAccounts: ({ pattern, pageToken = '' }: { pattern: string; pageToken?: string | undefined }) => {
-      asked.push(`${pattern} ${pageToken}`.trim());
-      const all = everybody.filter((name) => wildcard(pattern, name));
-      const from = Number(pageToken || 0);
-      const items = all.slice(from, from + 2).map(account);
-      return Promise.resolve({ items, nextPageToken: from < all.length ? String(from + 2) : '' });
-    },
+  const listAccounts = ({ pattern, pageToken = '' }: { pattern: string; pageToken?: string | undefined }) => {
+    asked.push(`${pattern} ${pageToken}`.trim());
+    const all = everybody.filter((name) => wildcard(pattern, name));
+    const from = Number(pageToken || 0);
+    const items = all.slice(from, from + 2).map(account);
+    return Promise.resolve({ items, nextPageToken: from < all.length ? String(from + 2) : '' });
   };
+  const find: PeopleClient['find'] = async ({ text, withinWords, pageToken }) => {
+    const page = await listAccounts({ pattern: `${withinWords ? '*' : ''}${text}*`, pageToken });
+    return { ...page, items: page.items.map(profileOf) };
+  };
+  return { people: { find } as PeopleClient, listAccounts };
 }
 
 const names = (search: NameSearch<Profile>) => search.getSnapshot().found.map(({ username }) => username);

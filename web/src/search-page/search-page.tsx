@@ -54,7 +54,7 @@ export function SearchPage({ query }: { readonly query: string }) {
     // `loadMore` changes with each rendering.
   }, [wanted, answered, loading, hits.length, hasMore, problem]);
 
-  const isNothing = query !== '' && answered && search.isSupported && hits.length === 0 && note === undefined;
+  const isNothing = query !== '' && answered && hits.length === 0 && note === undefined;
   const found =
     hits.length === 0
       ? t('search.nothingFound')
@@ -88,9 +88,7 @@ export function SearchPage({ query }: { readonly query: string }) {
         <div className={styles.below}>
           <p role="status" className={query === '' || isNothing ? 'hidden-but-read' : styles.note}>
             {query !== '' &&
-              (search.isSupported
-                ? (note ?? (answered ? found : t('search.searching')))
-                : t('search.unsupported'))}
+              (note ?? (answered ? found : t('search.searching')))}
           </p>
           <OnlyJoinedChoice />
         </div>

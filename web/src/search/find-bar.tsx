@@ -136,8 +136,7 @@ export function FindBar({ conversationId, onShow, onClose }: FindBarProps) {
 }
 
 function countOf(search: ShownSearch, at: number): string {
-  const { hits, hasMore, isCut, isSupported, problem, answered, missingBefore } = search;
-  if (!isSupported) return t('search.unsupported');
+  const { hits, hasMore, isCut, problem, answered, missingBefore } = search;
   if (hits.length > 0)
     return t('search.place', { place: at + 1, count: hits.length, isMore: hasMore || isCut });
   if (problem !== '' && hasMore) return t('search.noConnection');

@@ -60,7 +60,7 @@ export function SearchPanel({ search, entered, onAnswered, onChange, onChosen }:
   const [begun, setBegun] = useState<Begin>();
   // The text for which all people are shown.
   const [whole, setWhole] = useState<string>();
-  const isWhole = whole === name || name === '' || !messages.isSupported;
+  const isWhole = whole === name || name === '';
   const people = usePeopleResults(name, isWhole, isHeld);
 
   const isAnswered = messages.answered && (name === undefined || people.answered);
@@ -113,14 +113,14 @@ export function SearchPanel({ search, entered, onAnswered, onChange, onChosen }:
         />
       )}
       <div className={styles.panel} data-side-list tabIndex={-1} onKeyDown={onKeyDown}>
-        {messages.isSupported && <FilterButtons onBegin={begin} onAdd={add} />}
+        <FilterButtons onBegin={begin} onAdd={add} />
         {name !== undefined && (
           <PeopleResults found={people} isWhole={isWhole} onWhole={() => setWhole(name)} onChosen={onChosen}>
             {isNothing && hasNobody && (
               <div className={styles.note}>
                 <p className={styles.title}>{t('search.nothingFound')}</p>
                 <p>{t('search.fewerLetters')}</p>
-                {messages.isSupported && <p className={styles.syntax}>{t('search.syntax')}</p>}
+                <p className={styles.syntax}>{t('search.syntax')}</p>
                 <MissingPeople />
               </div>
             )}
@@ -133,7 +133,7 @@ export function SearchPanel({ search, entered, onAnswered, onChange, onChosen }:
             <p className={styles.syntax}>{t('search.syntax')}</p>
           </div>
         )}
-        {query !== '' && messages.isSupported && (
+        {query !== '' && (
           <div className={styles.messages}>
             <button
               type="button"
@@ -149,7 +149,7 @@ export function SearchPanel({ search, entered, onAnswered, onChange, onChosen }:
             <OnlyJoinedChoice />
           </div>
         )}
-        {query !== '' && messages.isSupported && <MessageResults search={messages} />}
+        {query !== '' && <MessageResults search={messages} />}
         {query !== '' && isAnswered && !isOnDevice && <EncryptedHint isHeld={isHeld} />}
         {!isAnswered && count === 0 && <Waiting />}
       </div>

@@ -1,6 +1,5 @@
 import { useMemo } from 'react';
 import type { ChatClient } from '../../../src/client/chat-client.js';
-import { isUnsupported } from '../../../src/client/rpc/older-servers.js';
 import { serverClock } from '../../../src/client/transport/server-clock.js';
 import type { Time } from '../../../src/client/types.js';
 import { useLiveList } from './use-live-list.js';
@@ -14,7 +13,6 @@ export type PolledData<T> = {
   readonly time: Time;
   /** Why the value is missing or outdated. Empty if nothing has failed. */
   readonly problem: string;
-  readonly isUnsupported: boolean;
   readonly reload: () => Promise<void>;
 };
 
@@ -27,13 +25,12 @@ export function usePolledData<T>(read: (client: ChatClient) => Promise<T>, inter
     }),
     [read],
   );
-  const { items: [last] = [], error, problem, list } = useLiveList(source);
+  const { items: [last] = [], problem, list } = useLiveList(source);
   usePolling(list, interval);
   return {
     value: last?.value,
     time: last?.time ?? 0,
     problem,
-    isUnsupported: error !== undefined && isUnsupported(error),
     reload: async () => list?.load(),
   };
 }

@@ -3,7 +3,7 @@ import { registrationOf } from '../../../src/client/login/anonymous-requests.js'
 import type { RegistrationState } from '../../../src/client/login/anonymous-requests.js';
 import { useSession } from './session-context.js';
 
-/** Who can create an account. Undefined until it is known, and with servers that do not tell. */
+/** Who can create an account. Undefined until it is known. */
 export function useRegistration(): RegistrationState['registration'] | undefined {
   const { client } = useSession().session;
   const [registration, setRegistration] = useState<RegistrationState['registration']>();

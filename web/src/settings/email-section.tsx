@@ -31,7 +31,6 @@ export function EmailSection() {
   const [isOther, setOther] = useState(false);
   const change = useAction();
   useEffect(() => {
-    // Older servers do not know this.
     calls.get().then(onMail, () => undefined);
   }, [calls]);
   if (!mail?.available) return null;

@@ -31,7 +31,6 @@ export function ProvidersSection({ onPassword }: { readonly onPassword: (hasPass
     onPassword(links.hasPassword);
   }, [calls]);
   useEffect(() => {
-    // Older servers do not know this.
     read().catch(() => undefined);
   }, [read]);
   if (!own) return null;

@@ -1,6 +1,5 @@
 import { useCallback, useEffect, useState } from 'react';
 import { ClientError } from '../../../src/client/client-error.js';
-import { isUnsupported } from '../../../src/client/rpc/older-servers.js';
 import { SecurityClient } from '../../../src/client/rpc/security-client.js';
 import type { CodeSetup, Passkey, Security } from '../../../src/client/rpc/security-client.js';
 import { useSession } from '../session/session-context.js';
@@ -45,7 +44,6 @@ export function SecuritySection() {
   }, [calls]);
   useEffect(() => void read(), [read]);
   if (!security) {
-    if (isUnsupported(problem)) return null;
     return (
       <Section title={t('security.title')}>
         {problem ? (

@@ -4,7 +4,6 @@ import type { ChatClient } from '../../../client/chat-client.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { SignInClient } from '../../../client/login/sign-in-client.js';
 import { ownAccountFile } from '../../../client/rpc/account-file.js';
-import { isUnknownMethod, unless } from '../../../client/rpc/older-servers.js';
 import { maxNameLength, namePattern } from '../../../client/rules/limits.js';
 import type { Account, Privacy } from '../../../client/types.js';
 import { shellWord } from '../../../platform/text/shell-word.js';
@@ -48,7 +47,7 @@ async function tellSimilar(session: CliSession, client: ChatClient, typed: strin
   }
   const text = typed.replace(/[*?]/g, ' ').trim();
   if (text === '') return;
-  // Only a hint: older servers cannot find people.
+  // Only a hint, so its failure doesn't matter.
   const found = await client.people.find({ text, pageSize: 5 }).catch(() => undefined);
   const people =
     found?.items.map(({ username, displayName }) =>
@@ -343,7 +342,7 @@ coming from a deleted account.
         session.output.note(
           `This permanently deletes the account ${saved.username}. Others can still read the messages you sent.`,
         );
-        if (await hasPassword(client)) {
+        if ((await SignInClient.of(client).links()).hasPassword) {
           await session.passwords.readKnown('Password: ', async (password) => client.deleteAccount(password));
         } else {
           await confirm(session, { question: `Delete the account ${saved.username}?`, effect, yes });
@@ -353,9 +352,4 @@ coming from a deleted account.
         session.output.print(`Deleted the account ${saved.username}.`, { deleted: saved.username });
       }),
     );
-}
-
-async function hasPassword(client: ChatClient): Promise<boolean> {
-  // Older servers have accounts with passwords only.
-  return (await unless(isUnknownMethod, SignInClient.of(client).links()))?.hasPassword ?? true;
 }

@@ -23,7 +23,7 @@ async function tellSecurity(session: CliSession): Promise<void> {
   if (session.options.json || !client) return;
   const calls = SecurityClient.of(client);
   const security = await calls.get({ patience: 0 }).catch((error: unknown) => {
-    // Older servers do not know this.
+    // The sign-in itself has worked.
     if (error instanceof ClientError) return undefined;
     throw error;
   });

@@ -3,7 +3,7 @@ import { ClientError } from '../../../client/client-error.js';
 import { overviewChecks, stepManuals, verdictOf } from '../../../client/display-text/overview-checks.js';
 import type { OverviewCheck } from '../../../client/display-text/overview-checks.js';
 import { printable } from '../../../client/display-text/printable.js';
-import { unless } from '../../../client/rpc/older-servers.js';
+import { unless } from '../../../client/async/unless.js';
 import { OverviewClient } from '../../../client/rpc/overview-client.js';
 import { serverClock } from '../../../client/transport/server-clock.js';
 import { t } from '../../../model/i18n/client-messages.js';

@@ -61,14 +61,6 @@ async function rotate(transport: Transport, choices: Choices): Promise<RotateSec
     return await createClient(SecretService, transport).rotateSecrets(choices, { signal: stop.signal });
   } catch (error) {
     const cause = ConnectError.from(error);
-    if (cause.code === Code.Unimplemented)
-      throw new CliError(
-        exitStatus.refused,
-        'The server runs an older version of Holdfast. Upgrade it first.',
-        {
-          cause,
-        },
-      );
     const paging = choices.endSessions
       ? ', and some devices may already have stopped getting urgent messages'
       : '';

@@ -1,6 +1,4 @@
-import { Code } from '@connectrpc/connect';
 import { expect, it } from 'vitest';
-import { ClientError } from '../../../client/client-error.js';
 import type { ManagedBot } from '../../../client/rpc/bot-admin-client.js';
 import type { AuditEntry, ManagedAccount } from '../../../client/types.js';
 import { noteBotsOf } from './leaver-bots.js';
@@ -20,7 +18,15 @@ const log = [
   ['Ann', 'bot.hook', 'gone[bot]', 'https://ann.example'],
 ];
 
-async function notesFor(username: string, bots?: readonly ManagedBot[]): Promise<readonly string[]> {
+/** A bot with every token and hook of the log. */
+const withAll: ManagedBot = {
+  username: 'reader[bot]',
+  groups: [],
+  useTime: null,
+  credentials: log.map(([, action, bot = '', name = '']) => ({ bot, name, isHook: action === 'bot.hook' })),
+};
+
+async function notesFor(username: string, bots: readonly ManagedBot[] = [withAll]): Promise<readonly string[]> {
   const notes: string[] = [];
   const entries = log.map(
     ([actor, action, subject, before]) => ({ actor, action, subject, before, after: '#ops' }) as AuditEntry,
@@ -33,12 +39,7 @@ async function notesFor(username: string, bots?: readonly ManagedBot[]): Promise
         return Promise.resolve({ items, nextPageToken: '' });
       },
     },
-    {
-      list: () =>
-        bots
-          ? Promise.resolve(bots)
-          : Promise.reject(new ClientError(Code.Unimplemented, 'METHOD_UNKNOWN', '')),
-    },
+    { list: () => Promise.resolve(bots) },
     { note: (line) => void notes.push(line), commandLine: (words) => `holdfast ${words}` },
     username,
   );

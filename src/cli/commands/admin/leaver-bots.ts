@@ -2,7 +2,6 @@ import { ClientError } from '../../../client/client-error.js';
 import { printable } from '../../../client/display-text/printable.js';
 import type { AdminClient } from '../../../client/rpc/admin-client.js';
 import type { BotAdminClient, BotCredential, BotMaker } from '../../../client/rpc/bot-admin-client.js';
-import { isUnsupported, unless } from '../../../client/rpc/older-servers.js';
 import { shellWord } from '../../../platform/text/shell-word.js';
 import { eachOf } from '../../arguments/pages.js';
 import type { Output } from '../../output/output.js';
@@ -27,8 +26,8 @@ export async function noteBotsOf(
   let makers: readonly (BotMaker | undefined)[] = [];
   try {
     left = await leftBy(calls, username);
-    const current = left.length > 0 ? await currentCredentials(bots) : undefined;
-    if (current) {
+    if (left.length > 0) {
+      const current = (await bots.list()).flatMap(({ credentials }) => credentials);
       // The log does not say which ones were revoked together.
       left = left.filter((one) => current.some((other) => isSame(one, other)));
       makers = current.filter((one) => left.some((other) => isSame(one, other))).map(({ maker }) => maker);
@@ -56,13 +55,6 @@ export async function noteBotsOf(
 
 function isSame(one: Named, other: Named): boolean {
   return one.bot === other.bot && one.name === other.name;
-}
-
-/** Undefined with an older server. */
-async function currentCredentials(
-  bots: Pick<BotAdminClient, 'list'>,
-): Promise<readonly BotCredential[] | undefined> {
-  return (await unless(isUnsupported, bots.list()))?.flatMap(({ credentials }) => credentials);
 }
 
 /** Reads the audit log from its newest entry, so that the end of a token comes before its creation. */

@@ -2,7 +2,6 @@ import { Option } from 'commander';
 import type { Command } from 'commander';
 import { ClientError } from '../../../client/client-error.js';
 import { printable } from '../../../client/display-text/printable.js';
-import { isUnknownMethod } from '../../../client/rpc/older-servers.js';
 import { UrgentClient } from '../../../client/rpc/urgent-client.js';
 import type { EscalationPolicy, PolicyReach, UrgentSenders } from '../../../client/rpc/urgent-client.js';
 import { groupFrom, groupHelp } from '../../arguments/group-argument.js';
@@ -101,12 +100,12 @@ export function addEscalationCommand(program: Command): void {
     );
 }
 
-/** Undefined for members who are not owners, and from servers that have no previews. */
+/** Undefined for members who are not owners. */
 async function savedReach(urgent: UrgentClient, id: string): Promise<PolicyReach | undefined> {
   return urgent.previewPolicy(id).catch((error: unknown) => {
     const isDenied =
       error instanceof ClientError && ['OWNERS_ONLY', 'BOT_SCOPE_DENIED'].includes(error.reason);
-    if (isDenied || isUnknownMethod(error)) return undefined;
+    if (isDenied) return undefined;
     throw error;
   });
 }

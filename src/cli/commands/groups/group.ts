@@ -107,12 +107,6 @@ export function addGroupCommands(program: Command): void {
           ? createEncryptedChannel(client, request)
           : client.groups.create({ ...request, ...(previewByDefault && { preview: true }) });
         const created = await creating
-          .catch(async (error: unknown) => {
-            // A default must not fail the command while a node is too old for previews.
-            if (previewByDefault && asCliError(error)?.reason === 'UPGRADE_UNFINISHED')
-              return client.groups.create(request);
-            throw error;
-          })
           .catch((error: unknown) => {
             throw people.length > 0 ? withQuotesHint(error) : error;
           });
@@ -135,7 +129,6 @@ export function addGroupCommands(program: Command): void {
     .action(
       act(async (session, usernames) => {
         const { client } = await session.loggedIn();
-        // Nodes of 0.3 refuse the empty title, and so create no second group.
         const found = await client.groups.create({ title: '', usernames, unnamed: true });
         session.output.print(printable(nameOf(found)), conversationJson(found));
         session.output.note(`To post in it: ${session.output.commandLine(`send id:${found.id} TEXT`)}`);

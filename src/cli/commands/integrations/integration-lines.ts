@@ -25,7 +25,6 @@ const otherwise: Readonly<Record<IntegrationPaging, string>> = {
 export function listTable(all: readonly Integration[]): string {
   const rows = all.map((one) => {
     const [refusal, { lastAccepted, snsConfirmationUrl, label }] = [currentRefusal(one), one];
-    // Requests aren't recorded before schema 8, so there may have been alerts.
     const accepted = lastAccepted ? `last alert ${requestText(lastAccepted)}` : 'waiting for the next alert';
     const waiting = snsConfirmationUrl ? 'confirm the SNS subscription: see "integration show"' : accepted;
     const status = refusal ? `refused ${requestText(refusal)}` : waiting;

@@ -60,7 +60,7 @@ export function addConversationCommands(program: Command): void {
             "Some unread counts are estimates, because the server can't load older messages right now.",
           );
         session.output.more(`conversations --limit ${options.limit}`, nextPageToken);
-        // Older servers have no scheduled messages.
+        // Only for a hint, so a failure doesn't matter.
         const scheduled = await ScheduledClient.of(client)
           .list()
           .catch(() => []);

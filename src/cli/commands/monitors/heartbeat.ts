@@ -104,10 +104,7 @@ export function addHeartbeatCommands(program: Command): void {
         const cron = every === undefined ? line : '';
         checkTimeZone(cron ?? monitor.cron ?? '', timeZone);
         const change = { name, periodSeconds: every, graceSeconds: grace, cron, timeZone };
-        const changed = await monitors.updateHeartbeat(monitor, change);
-        if (cron && changed.cron === undefined)
-          throw new CliError(exitStatus.refused, 'This server does not support --cron. Upgrade it first.');
-        print(session, changed);
+        print(session, await monitors.updateHeartbeat(monitor, change));
       }),
     );
 

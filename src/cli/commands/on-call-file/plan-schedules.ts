@@ -5,7 +5,6 @@ import type { Time } from '../../../client/types.js';
 import { scheduleLimits } from '../../../model/content/on-call.js';
 import type { Layer, PlannedChange, Schedule, ScheduleSettings } from '../../../model/content/on-call.js';
 import { turnHours } from '../on-call/layer-options.js';
-import { nextHandoffOf } from '../on-call/next-handoff.js';
 import { onCallText } from '../on-call/schedule-output.js';
 import { ZonedTimes } from '../on-call/zoned-time.js';
 import { difference } from './difference.js';
@@ -193,7 +192,7 @@ function timed(plan: Plan, at: Path, listed: Rotation, saved: SavedSchedule): Ro
 /** Throws CliError or ClientError. */
 function timeOf(from: string, schedule: Schedule, now: Time): Time {
   return from === 'handoff'
-    ? (nextHandoffOf(schedule) ?? now)
+    ? (schedule.nextHandoff ?? now)
     : new ZonedTimes(schedule.timeZone, now).instant(from);
 }
 

@@ -18,7 +18,6 @@ import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { iso } from '../../json/iso-time.js';
 import { confirm, isAttended } from '../../session/confirmation.js';
 import { restrictions, turnHours } from './layer-options.js';
-import { nextHandoffOf } from './next-handoff.js';
 import { scheduleCommand, timesIn, withOnCall } from './on-call-command.js';
 import type { OnCallRequest } from './on-call-command.js';
 import { calendarJson, calendarText, onCallText } from './schedule-output.js';
@@ -211,7 +210,7 @@ function editing(
 async function effectiveTimeOf(typed: string, schedule: Schedule, now: Time): Promise<Time> {
   const { timeZone } = schedule;
   const time =
-    typed === 'next-handoff' ? nextHandoffOf(schedule) : (await timesIn(timeZone, now)).instant(typed);
+    typed === 'next-handoff' ? schedule.nextHandoff : (await timesIn(timeZone, now)).instant(typed);
   if (time === undefined)
     throw new CliError(exitStatus.refused, 'No next handoff is known for this schedule.', {
       hint: 'Give --from a time, or leave it out.',
@@ -274,15 +273,11 @@ function planOf({ planned }: Schedule): unknown {
   return planned && [planned.effectiveTime, planned.settings.timeZone, planned.settings.layers];
 }
 
-function whoseShifts({ affected, changes, schedule, now }: SchedulePreview): string {
-  if (affected.length === 0) return 'no shifts in the next 100 days';
-  // Version 0.5.0 sends no times.
-  const names = affected.map((name, i) => {
-    const time = changes[i]?.time;
-    return time === undefined
-      ? name
-      : `${name} (from ${time <= now ? 'now' : zonedText(time, schedule.timeZone)})`;
-  });
+function whoseShifts({ changes, schedule, now }: SchedulePreview): string {
+  if (changes.length === 0) return 'no shifts in the next 100 days';
+  const names = changes.map(
+    ({ username, time }) => `${username} (from ${time <= now ? 'now' : zonedText(time, schedule.timeZone)})`,
+  );
   return `the shifts of ${printable(names.join(', '))}`;
 }
 

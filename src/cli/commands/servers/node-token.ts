@@ -148,14 +148,6 @@ async function ask<T extends { readonly refusal: string }>(request: () => Promis
   const end = performance.now() + timeoutMs;
   const response = await retry(request, async (cause) => {
     if (!(cause instanceof ConnectError)) throw cause;
-    if (cause.code === Code.Unimplemented)
-      throw new CliError(
-        exitStatus.refused,
-        'The running server is too old to support join tokens. Restart it.',
-        {
-          cause,
-        },
-      );
     if (cause.code !== Code.Unavailable && cause.code !== Code.DeadlineExceeded)
       throw new CliError(exitStatus.refused, cause.rawMessage, { cause });
     if (performance.now() > end)

@@ -11,7 +11,7 @@ export const usualEmoji = ['👍', '❤️', '😂', '🎉', '😮', '😢'];
 
 /** Maximum number of results. */
 const most = 160;
-/** Milliseconds to wait for the custom emoji. The standard ones also work offline, and with older servers. */
+/** Milliseconds to wait for the custom emoji. The standard ones also work offline. */
 const customTimeout = 3_000;
 
 /** Loaded when it is needed, as it is large. */

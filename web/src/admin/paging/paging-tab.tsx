@@ -1,6 +1,5 @@
 import { ContactClient } from '../../../../src/client/rpc/contact-client.js';
 import type { PagingStatus, PagingUpdate } from '../../../../src/client/rpc/contact-client.js';
-import { isUnsupported } from '../../../../src/client/rpc/older-servers.js';
 import {
   PagingProviderClient,
   providerNames,
@@ -27,12 +26,7 @@ const pagingStatus: ListSource<PagingStatus & { readonly setups: readonly Provid
   load: async (client, signal) => {
     const [status, setups] = await Promise.all([
       ContactClient.of(client).paging({ signal }),
-      PagingProviderClient.of(client)
-        .list({ signal })
-        .catch((error: unknown) => {
-          if (isUnsupported(error)) return [];
-          throw error;
-        }),
+      PagingProviderClient.of(client).list({ signal }),
     ]);
     return [{ ...status, setups }];
   },
@@ -45,13 +39,13 @@ const refreshInterval = 15_000;
 /** The providers behind people's contact methods, and what the workspace lets them send. */
 export function PagingTab() {
   const { client } = useSession().session;
-  const { items: [status] = [], list, problem, error } = useLiveList(pagingStatus);
+  const { items: [status] = [], list, problem } = useLiveList(pagingStatus);
   usePolling(list, refreshInterval);
   const isOwner = useStanding()?.role === 'owner';
   const text = useAction();
   if (!status && problem === '') return <PaneLoading />;
   if (!status)
-    return <Notice look="warn">{isUnsupported(error) ? t('contact.olderServer') : problem}</Notice>;
+    return <Notice look="warn">{problem}</Notice>;
   const { providers, settings, setups } = status;
   const configured = providers.filter(({ state }) => state !== 'notConfigured');
   const update = async (change: PagingUpdate) => {

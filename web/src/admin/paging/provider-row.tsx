@@ -32,7 +32,6 @@ import styles from './provider-row.module.css';
 
 type ProviderRowProps = {
   readonly provider: ProviderName;
-  /** Undefined: the server is too old to store providers. */
   readonly setup: ProviderSetup | undefined;
   readonly status: PagingStatus;
   readonly onChange: () => Promise<void>;

@@ -1,5 +1,4 @@
 import { ReminderClient } from '../../../../src/client/rpc/reminder-client.js';
-import { isUnsupported } from '../../../../src/client/rpc/older-servers.js';
 import { serverClock } from '../../../../src/client/transport/server-clock.js';
 import { t } from '../../i18n/translate.js';
 import { showToast } from '../../ui/feedback/toast.js';
@@ -38,12 +37,7 @@ export async function remind(words: string, { open }: CommandContext): Promise<C
       ),
     };
   const { client } = open.session;
-  try {
-    await ReminderClient.of(client).setText({ id: client.random.id(), text, remindTime: time }, briefly);
-  } catch (error) {
-    if (isUnsupported(error)) return { problem: t('commands.remindProblems.olderServer') };
-    throw error;
-  }
+  await ReminderClient.of(client).setText({ id: client.random.id(), text, remindTime: time }, briefly);
   showToast({
     text: t('commands.reminded', { text: isolated(text), time: timeText(time, now) }),
     leadsTo: 'reminders',

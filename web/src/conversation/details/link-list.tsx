@@ -21,9 +21,9 @@ import { EmptyState } from '../../ui/layout/empty-state.js';
 /** The links of a conversation, the latest first. The server's search finds their messages. */
 export function LinkList({ conversationId }: { readonly conversationId: string }) {
   const search = useMessageSearch({ query: 'has:link', conversationId, pageSize: 50 });
-  const { hits, answered, hasMore, problem, isSupported, loadMore } = search;
+  const { hits, answered, hasMore, problem, loadMore } = search;
   const isOffline = useTrouble() !== undefined;
-  const note = isSupported ? missingNote(search, isOffline) : t('details.linksUnsupported');
+  const note = missingNote(search, isOffline);
   const links = useMemo(
     () => hits.flatMap(({ message }) => linksIn(message.text).map((href) => ({ message, href }))),
     [hits],

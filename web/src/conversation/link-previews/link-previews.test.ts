@@ -40,10 +40,10 @@ it('asks for three links at a time, once for each, and not for those that have l
   expect(answered).toEqual(Array.from('edcbaa', (url) => `${url} Title`));
 });
 
-it.each(['LINK_PREVIEWS_OFF', 'UNIMPLEMENTED'])('asks no more after %s', async (reason) => {
+it('asks no more if previews are off', async () => {
   const { want, end, asked } = start();
   for (const url of 'ab') want(url);
-  await end(0, new ClientError(Code.FailedPrecondition, reason, ''));
+  await end(0, new ClientError(Code.FailedPrecondition, 'LINK_PREVIEWS_OFF', ''));
   want('c');
   expect(asked()).toBe('?');
 });

@@ -66,8 +66,7 @@ export class LinkPreviews {
       this.keep(key, (await this.calls.get(request, { patience: 0 })) ?? null);
     } catch (error) {
       const refusal = error instanceof ClientError ? error : undefined;
-      // Older servers don't have the method.
-      if (refusal?.reason === 'LINK_PREVIEWS_OFF' || refusal?.reason === 'UNIMPLEMENTED')
+      if (refusal?.reason === 'LINK_PREVIEWS_OFF')
         this.isOffered = false;
       else if (refusal?.worthRepeating || refusal?.retryDelay)
         await this.clock.wait(refusal.retryDelay ?? pause);

@@ -111,7 +111,6 @@ function usePinned(
     const retry = setTimeout(() => list?.refresh(), retryDelay);
     return () => clearTimeout(retry);
   }, [list, pins]);
-  // Older servers have no pinned messages.
   const hasFailed = error !== undefined && isRetried(error);
   if (!pins) return { pinned: fallback ?? [], unreadableCount: 0, hasFailed };
   const { messages, unreadableSeqs } = pins;

@@ -6,7 +6,7 @@ import { Notice } from '../../ui/feedback/notice.js';
 import { PaneLoading } from '../../ui/layout/pane-loading.js';
 import { t } from '../../i18n/translate.js';
 import { ScheduledItem } from './scheduled-item.js';
-import { isTooOld, scheduledMessages } from './scheduled-list.js';
+import { scheduledMessages } from './scheduled-list.js';
 import { ClockIcon } from '../../ui/icons/icons.js';
 import { EmptyState } from '../../ui/layout/empty-state.js';
 import styles from './scheduled.module.css';
@@ -19,7 +19,7 @@ type ScheduledDialogProps = {
 
 /** The user's scheduled messages. */
 export function ScheduledDialog({ only, onClose }: ScheduledDialogProps) {
-  const { list, items: messages, error, problem } = useLiveList(scheduledMessages);
+  const { list, items: messages, problem } = useLiveList(scheduledMessages);
   useEffect(() => {
     if (list?.getSnapshot().error) void list.load();
   }, [list]);
@@ -30,11 +30,10 @@ export function ScheduledDialog({ only, onClose }: ScheduledDialogProps) {
   const gone = edited.filter(({ id }) => !messages?.some((one) => one.id === id));
   const listed = only ? messages?.filter(only) : messages;
   const shown = listed && [...gone, ...listed].sort((one, other) => one.sendTime - other.sendTime);
-  const trouble = error && isTooOld(error) ? t('messages.scheduled.olderServer') : problem;
   return (
     <Dialog title={t('messages.scheduled.title')} onClose={onClose}>
-      {trouble !== '' && <Notice look="bad">{trouble}</Notice>}
-      {!shown && trouble === '' && <PaneLoading />}
+      {problem !== '' && <Notice look="bad">{problem}</Notice>}
+      {!shown && problem === '' && <PaneLoading />}
       {shown?.length === 0 && (
         <EmptyState
           icon={<ClockIcon size={24} />}

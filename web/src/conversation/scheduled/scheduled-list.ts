@@ -1,4 +1,3 @@
-import type { ClientError } from '../../../../src/client/client-error.js';
 import { ScheduledClient } from '../../../../src/client/rpc/scheduled-client.js';
 import type {
   ScheduledChange,
@@ -50,9 +49,4 @@ export class ScheduledList {
     await this.list.load();
     return cancelled;
   }
-}
-
-/** Whether a server, or a node of its cluster, runs a version without scheduled messages. */
-export function isTooOld({ reason }: ClientError): boolean {
-  return reason === 'UNIMPLEMENTED' || reason === 'UPGRADE_UNFINISHED';
 }

@@ -25,7 +25,7 @@ export class StickerCollection {
 
   private constructor(private readonly open: OpenSession) {
     this.client = open.session.client;
-    this.service = StickerClient.of(this.client, fileClientOf(this.client), open.saved.username);
+    this.service = StickerClient.of(this.client);
   }
 
   static of(open: OpenSession): StickerCollection {

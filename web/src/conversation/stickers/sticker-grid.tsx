@@ -35,11 +35,7 @@ const columns = 4;
 export function StickerGrid({ message, onDone }: StickerGridProps) {
   const open = useSession();
   const collection = StickerCollection.of(open);
-  const { items: stickers, problem: unloaded, list } = useLiveList(collection.source);
-  useEffect(() => {
-    // Older servers keep stickers in the user's notes, and send no events about them.
-    if (list?.getSnapshot().items) list.refresh();
-  }, [list]);
+  const { items: stickers, problem: unloaded } = useLiveList(collection.source);
   const [isRemoving, setRemoving] = useState(false);
   // A sticker can be sent while another one is being made.
   const [running, setRunning] = useState({ making: false, other: false });

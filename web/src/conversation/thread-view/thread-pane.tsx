@@ -107,13 +107,11 @@ function OpenThread(props: OpenTimeline & ThreadPaneProps) {
       attempt={actions.attempt}
     />
   );
-  // Nodes of 0.4.0 have threads only in groups.
-  const isEarly = problem?.reason === 'UPGRADE_UNFINISHED' || problem?.reason === 'NOT_A_GROUP';
-  if (left || ((isEarly || problem?.final) && messages.length === 0)) {
+  if (left || (problem?.final && messages.length === 0)) {
     return (
       <>
         {head}
-        <p className={styles.gone}>{isEarly ? t('threads.notReady') : t('threads.notAvailable')}</p>
+        <p className={styles.gone}>{t('threads.notAvailable')}</p>
       </>
     );
   }

@@ -65,7 +65,6 @@ function PolicyForm({ groupId, mayEdit, isOwner, policy, choices, addedTeam, onC
   const { client } = useSession().session;
   const [senders, setSenders] = useState(policy.senders);
   const [shared, setShared] = useState(policy.shared ?? '');
-  const [isPartlySaved, setPartlySaved] = useState(false);
   // A channel that leaves a shared policy starts from a copy of it.
   const [own, setOwn] = useState(() => {
     const saved = rulesDraftOf(policy);
@@ -82,10 +81,8 @@ function PolicyForm({ groupId, mayEdit, isOwner, policy, choices, addedTeam, onC
   const { busy, problem, run } = useAction();
   const save = async () => {
     const rules = shared === '' ? rulesOf(own) : defaultPolicy;
-    const saved = await UrgentClient.of(client).setPolicy(groupId, { ...rules, senders, shared });
-    // An older server ignores the field.
-    if (shared === '' && own.pageAgain !== undefined && !saved.pageAgainSeconds) setPartlySaved(true);
-    else onClose();
+    await UrgentClient.of(client).setPolicy(groupId, { ...rules, senders, shared });
+    onClose();
   };
   return (
     <form
@@ -123,7 +120,6 @@ function PolicyForm({ groupId, mayEdit, isOwner, policy, choices, addedTeam, onC
       {shared !== '' && !policy.shared && policy.steps.length > 0 && (
         <Notice look="warn">{t('policies.replacesOwn')}</Notice>
       )}
-      {isPartlySaved && <Notice look="bad">{t('urgent.pageAgainUnsupported')}</Notice>}
       {(problem || reach.problem) !== '' && <Notice look="bad">{problem || reach.problem}</Notice>}
       {mayEdit && (
         <div className={form.actions}>

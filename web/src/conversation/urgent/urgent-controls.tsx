@@ -64,7 +64,7 @@ function OpenControls(props: ControlsProps) {
           <p>{t('urgent.nextStep', { time: comingTime(nextStepTime, serverClock.time()) })}</p>
         )}
       </div>
-      {/* These two are offered without the details, and by older servers. */}
+      {/* These two are offered without the details too. */}
       <Buttons
         {...props}
         isLoading={!details.value && details.problem === ''}

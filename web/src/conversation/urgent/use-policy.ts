@@ -1,7 +1,6 @@
 import { useCallback } from 'react';
 import type { ChatClient } from '../../../../src/client/chat-client.js';
 import { ClientError } from '../../../../src/client/client-error.js';
-import { isUnknownMethod } from '../../../../src/client/rpc/older-servers.js';
 import { UrgentClient } from '../../../../src/client/rpc/urgent-client.js';
 import type { EscalationPolicy, SharedPolicy } from '../../../../src/client/rpc/urgent-client.js';
 import { useSession } from '../../session/session-context.js';
@@ -27,12 +26,12 @@ export function usePolicy(groupId: string, withChoices: boolean): Loaded<Policie
   );
 }
 
-/** Guests and older servers have none. */
+/** Guests have none. */
 async function readChoices(client: ChatClient, signal: AbortSignal): Promise<readonly SharedPolicy[]> {
   try {
     return await UrgentClient.of(client).listSharedPolicies({ signal });
   } catch (error) {
-    if (isUnknownMethod(error) || (error instanceof ClientError && error.reason === 'MEMBERS_ONLY'))
+    if (error instanceof ClientError && error.reason === 'MEMBERS_ONLY')
       return [];
     throw error;
   }

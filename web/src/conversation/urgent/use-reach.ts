@@ -1,6 +1,5 @@
 import { useEffect, useState } from 'react';
 import { ClientError } from '../../../../src/client/client-error.js';
-import { isUnknownMethod } from '../../../../src/client/rpc/older-servers.js';
 import { UrgentClient, defaultPolicy } from '../../../../src/client/rpc/urgent-client.js';
 import type { StepReach } from '../../../../src/client/rpc/urgent-client.js';
 import { useSession } from '../../session/session-context.js';
@@ -49,7 +48,7 @@ export function useReach(
       } catch (error) {
         if (stop.signal.aborted) return;
         if (!(error instanceof ClientError)) throw error;
-        setReach({ ...unknown, problem: isUnknownMethod(error) ? '' : readingProblem(error) });
+        setReach({ ...unknown, problem: readingProblem(error) });
       }
     };
     const timer = setTimeout(() => void load(), pause);

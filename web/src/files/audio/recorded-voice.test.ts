@@ -3,7 +3,7 @@ import { fallbackName } from '../../../../src/model/content/fallback.js';
 import { legacyFileKind } from '../../../../src/model/content/legacy.js';
 import { recordedVoice } from './recorded-voice.js';
 
-it('has the length and the shape of a recording, also in its name for older clients', () => {
+it('has the length and the shape of a recording, also in its name', () => {
   const voice = recordedVoice(59.7, [0, 0.5]);
   const waveform = Array.from({ length: 36 }, (_, i) => (i < 18 ? 0 : 255));
   expect(voice).toEqual({ type: 'voice', seconds: 60, waveform });

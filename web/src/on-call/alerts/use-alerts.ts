@@ -1,5 +1,4 @@
 import { useMemo } from 'react';
-import { isUnknownMethod } from '../../../../src/client/rpc/older-servers.js';
 import type { ChatEvent } from '../../../../src/client/types.js';
 import type { ChatClient } from '../../../../src/client/chat-client.js';
 import { t } from '../../i18n/translate.js';
@@ -31,10 +30,10 @@ export function useAlerts<T>(
     }),
     [load, pause],
   );
-  const { items: [value] = [], error, problem: failure, list } = useLiveList(source);
+  const { items: [value] = [], problem: failure, list } = useLiveList(source);
   usePolling(list, interval);
   const isLost = useChat().connection.state === 'reconnecting';
-  const reason = isUnknownMethod(error) ? t('alerts.olderServer') : isLost ? t('app.noServer') : failure;
+  const reason = isLost ? t('app.noServer') : failure;
   return {
     value,
     problem: reason !== '' && value !== undefined ? `${reason} ${t('alerts.stale')}` : reason,

@@ -37,7 +37,7 @@ export function EscalationTab() {
   const { nameOf } = usePeople();
   const owned = useChannels().filter(({ group }) => group?.role === 'owner');
   const [editing, setEditing] = useState<Editing>();
-  const problem = <LoadProblem data={data} unsupported={t('paths.unsupported')} />;
+  const problem = <LoadProblem data={data} />;
   if (!data.value) return data.problem === '' ? <PaneLoading /> : problem;
 
   const { value: overview, time: now } = data;

@@ -28,7 +28,6 @@ export function SharedPolicies({ onChange }: { readonly onChange: () => void }) 
   const { client } = useSession().session;
   const data = usePolledData(read, 20_000);
   const [open, setOpen] = useState<Open>();
-  if (data.isUnsupported) return null;
   const close = () => {
     setOpen(undefined);
     void data.reload();

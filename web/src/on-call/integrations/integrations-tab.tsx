@@ -2,7 +2,6 @@ import { useState } from 'react';
 import type { ChatClient } from '../../../../src/client/chat-client.js';
 import { IntegrationClient } from '../../../../src/client/integrations/integration-client.js';
 import type { CreatedIntegration } from '../../../../src/client/integrations/integration-client.js';
-import { t } from '../../i18n/translate.js';
 import { LoadProblem } from '../../maintenance/load-problem.js';
 import { go } from '../../navigation/route.js';
 import { usePolledData } from '../../session/use-polled-data.js';
@@ -20,7 +19,7 @@ export function IntegrationsTab({ id }: { readonly id: string | undefined }) {
   // The address keeps the old ID, which then stands for the new one.
   const [replaced, setReplaced] = useState<{ readonly from: string; readonly to: string }>();
   const data = usePolledData(read, created ? 2_000 : 10_000);
-  const problem = <LoadProblem data={data} unsupported={t('integrations.unsupported')} />;
+  const problem = <LoadProblem data={data} />;
   if (!data.value) return data.problem === '' ? <PaneLoading /> : problem;
 
   const { value: all, time: now, reload } = data;

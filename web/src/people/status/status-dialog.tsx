@@ -1,6 +1,5 @@
 import { useId, useState } from 'react';
 import type { ComponentType, SubmitEvent } from 'react';
-import { isUnsupported } from '../../../../src/client/rpc/older-servers.js';
 import { maxStatus } from '../../../../src/client/rules/limits.js';
 import { serverClock } from '../../../../src/client/transport/server-clock.js';
 import { fieldValue } from '../../../../src/platform/time/device-clock.js';
@@ -57,13 +56,8 @@ export function StatusDialog({ EmojiGrid, onClose }: StatusDialogProps) {
     setObjection(isPast ? t('status.pastTime') : '');
     if (isPast) return;
     const isSaved = await run(async () => {
-      try {
-        const change = { status, ...(end !== undefined && { statusExpireTime: end }) };
-        model.people.learn([await session.client.people.setProfile(change)]);
-      } catch (error) {
-        if (end !== undefined && isUnsupported(error)) setObjection(t('status.needsUpgrade'));
-        throw error;
-      }
+      const change = { status, ...(end !== undefined && { statusExpireTime: end }) };
+      model.people.learn([await session.client.people.setProfile(change)]);
       if (pauses && end !== undefined) await model.quiet.update({ until: end });
     });
     if (isSaved) onClose();

@@ -31,20 +31,11 @@ it('loads page after page, and none twice', async () => {
   expect(asked).toEqual(['', 'older']);
 });
 
-it('continues after a failure, and says of one that no server can search', async () => {
-  const reasons = ['UNREACHABLE', 'METHOD_UNKNOWN'];
-  const search = new MessageSearch(
-    () => Promise.reject(new ClientError(Code.Unavailable, reasons.shift() ?? '', '')),
-    { query: 'lunch' },
-  );
+it('can continue after a failure', async () => {
+  const unreachable = new ClientError(Code.Unavailable, 'UNREACHABLE', '');
+  const search = new MessageSearch(() => Promise.reject(unreachable), { query: 'lunch' });
   await search.loadMore();
-  expect(search.getSnapshot()).toMatchObject({
-    problem: t('app.noServer'),
-    hasMore: true,
-    isSupported: true,
-  });
-  await search.loadMore();
-  expect(search.getSnapshot()).toMatchObject({ problem: '', hasMore: false, isSupported: false });
+  expect(search.getSnapshot()).toMatchObject({ problem: t('app.noServer'), hasMore: true });
 });
 
 it('finds nothing for a text without words', async () => {

@@ -1,6 +1,5 @@
 import { ClientError } from '../../../../src/client/client-error.js';
 import { Observable } from '../../../../src/client/async/observable.js';
-import { isUnsupported } from '../../../../src/client/rpc/older-servers.js';
 import type { SearchRequest } from '../../../../src/client/rpc/search-client.js';
 import type { ChatEvent, SearchHit, SearchResults, Time } from '../../../../src/client/types.js';
 import { readingProblem } from '../../ui/feedback/error-text.js';
@@ -18,8 +17,6 @@ export type FoundMessages = {
   readonly missingBefore: Time;
   /** Some messages on the pages so far couldn't be decrypted. */
   readonly hasUndecrypted: boolean;
-  /** False: the server is of a version that can't search. */
-  readonly isSupported: boolean;
 };
 
 type Read = (request: SearchRequest, options: { readonly signal: AbortSignal }) => Promise<SearchResults>;
@@ -32,7 +29,6 @@ export const noMessages: FoundMessages = {
   isCut: false,
   missingBefore: 0,
   hasUndecrypted: false,
-  isSupported: true,
 };
 
 /** Text that has no words for the server, such as a single quotation mark. */
@@ -82,8 +78,7 @@ export class MessageSearch {
     } catch (error) {
       if (signal.aborted) return;
       if (!(error instanceof ClientError)) throw error;
-      if (isUnsupported(error)) this.set({ ...noMessages, isSupported: false });
-      else if (wordless.has(error.reason)) this.set(noMessages);
+      if (wordless.has(error.reason)) this.set(noMessages);
       else if (error.worthRepeating) this.set({ loading: false, problem: readingProblem(error) });
       // For example, nobody has the name in a filter.
       else this.set({ ...noMessages, problem: error.message });

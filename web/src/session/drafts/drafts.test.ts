@@ -145,7 +145,7 @@ it.each([
   },
 );
 
-it('stores the drafts of an encrypted conversation under names that older pages do not upload', () => {
+it('stores the drafts of an encrypted conversation under marked names', () => {
   const kept = new Kept();
   const names = ['id ge2ee-c-1', 'edit 4 ge2ee-c-1'];
   for (const name of names) new Drafts('ann', kept).set(name, 'secret');

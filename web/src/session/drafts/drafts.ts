@@ -122,7 +122,7 @@ export class Drafts {
     return this.renamed.get(conversation) ?? conversation;
   }
 
-  /** Pages of older versions upload each draft whose name they recognize, so those of encrypted conversations get a mark. */
+  /** The drafts of encrypted conversations are stored with a mark. */
   private keyOf(name: string): string {
     return `${this.prefix}${name.split(' ').some(isEncrypted) ? 'encrypted: ' : ''}${name}`;
   }

@@ -1,5 +1,5 @@
 import type { IDBPObjectStore } from 'idb';
-import { needsNewClient } from '../../../../src/client/outbox/outbox-storage.js';
+import { isFiledAsChange } from '../../../../src/client/outbox/outbox-storage.js';
 import type { OutboxRecord, OutboxStorage } from '../../../../src/client/outbox/outbox-storage.js';
 import { isEncrypted } from '../../../../src/model/content/encryption.js';
 import type { HoldfastDatabase, HoldfastSchema } from './database.js';
@@ -31,7 +31,7 @@ export class DatabaseOutbox implements OutboxStorage {
     const key: [string, string] = [this.accountId, record.key];
     const section = isEncrypted(record.target.conversationId)
       ? 'encrypted'
-      : needsNewClient(record) && 'change';
+      : isFiledAsChange(record) && 'change';
     const put = async (): Promise<void> =>
       this.change((outbox) => outbox.put(record, section ? [section, ...key] : key));
     try {

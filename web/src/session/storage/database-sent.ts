@@ -60,7 +60,7 @@ export class DatabaseSent implements SentStorage {
     return [this.accountId, this.encryptedOwner].map((owner) => IDBKeyRange.bound([owner], [owner, []]));
   }
 
-  /** Hides the texts of encrypted conversations from older pages, which would offer to send lost ones again unencrypted. */
+  /** The texts of encrypted conversations are stored under this name instead of the account's ID. */
   private get encryptedOwner(): string {
     return `encrypted ${this.accountId}`;
   }

@@ -16,8 +16,7 @@ export interface HoldfastSchema extends DBSchema {
   session: { key: string; value: StoredSession };
   /**
    * Outboxes of all accounts that have used this browser. Keys are [account id, key of the record]. Those of changes and
-   * urgent messages begin with 'change', because a cached page of version 0.3 sends all others as ordinary messages.
-   * Those for encrypted conversations begin with 'encrypted', because older pages would send them unencrypted.
+   * urgent messages begin with 'change', and those for encrypted conversations with 'encrypted'.
    */
   outbox: { key: [string, string] | ['change' | 'encrypted', string, string]; value: OutboxRecord };
 }

@@ -26,7 +26,7 @@ export function InviteDialog({ onClose }: { readonly onClose: () => void }) {
     async (signal: AbortSignal) => {
       const [settings, page] = await Promise.all([
         admin.settings({ signal }),
-        // Links also work on an older server, which has no email invitations.
+        // Links also work if this fails.
         invitations.list({ pageSize: 1 }, { signal }).catch(() => undefined),
       ]);
       const unaddressed = page?.counts.noAddress ?? 0;

@@ -36,11 +36,7 @@ export function LoadState({ live }: { readonly live: Live<unknown> }) {
     );
   }
   const isGuest = reason === 'MEMBERS_ONLY';
-  const text = isGuest
-    ? t('schedules.guests')
-    : reason === 'UNIMPLEMENTED'
-      ? t('schedules.olderServer')
-      : problem;
+  const text = isGuest ? t('schedules.guests') : problem;
   return (
     <EmptyState icon={<OnCallIcon />} title={t('schedules.unavailable')} text={text}>
       {!isGuest && retry}

@@ -17,7 +17,7 @@ import { useSavedShifts } from './use-saved-shifts.js';
 
 /** Milliseconds after which the offline copy stands in for a server that is slow to respond. */
 const slowResponse = 3_000;
-/** A copy is refreshed every hour, unless a tab with an older version is its writer. */
+/** A copy is refreshed every hour, unless the tab that writes it is stuck. */
 const abandonedCopy = 2 * hour;
 
 export type Live<T> = {

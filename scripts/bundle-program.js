@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { rolldown } from 'rolldown';
 import { fastSpreads } from './fast-spreads.js';
 import { licencesOf } from './licences.js';
+import { publicExports } from './public-exports.js';
 
 /** Packages that become part of the program; all others are loaded from node_modules. */
 const joined =
@@ -59,5 +60,19 @@ async function bundleLibrary(folder) {
   writeFileSync(join(dir, 'LICENSES.txt'), licencesOf(output.flatMap(({ moduleIds = [] }) => moduleIds)));
 }
 
+/** Makes `dist/modules`: the client library's public modules, which a package offers as `holdfast/dist/...`. */
+async function bundleModules(folder) {
+  const paths = Object.keys(publicExports(join(import.meta.dirname, '..')));
+  const bundle = await rolldown({
+    input: Object.fromEntries(paths.map((path) => [path.replace(/\.js$/, ''), join(folder, path)])),
+    platform: 'node',
+    external: isExternal,
+  });
+  const dir = join(folder, 'modules');
+  const { output } = await bundle.write({ dir, format: 'esm', cleanDir: true });
+  await bundle.close();
+  writeFileSync(join(dir, 'LICENSES.txt'), licencesOf(output.flatMap(({ moduleIds = [] }) => moduleIds)));
+}
+
 if (process.argv[1] === import.meta.filename)
-  await Promise.all([bundleProgram(process.argv[2]), bundleLibrary(process.argv[2])]);
+  await Promise.all([bundleProgram, bundleLibrary, bundleModules].map((bundle) => bundle(process.argv[2])));

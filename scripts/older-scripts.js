@@ -4,7 +4,7 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 
 const names = `
-  bed-tools bench build-web bundle-program catalogues check-page-size check client-aliases client-exports
+  bed-tools bench build-web bundle-program catalogues check-page-size check
   cluster conda-node debian-archive debian-shell debian-tool docs/api/json-schema
   docs/api/openapi docs/api/public-api docs/api/reference docs/config-keys docs/generate docs/generated-files
   docs/markdown docs/regions docs/source docs/tables/audit-actions docs/tables/chat-limits

@@ -43,6 +43,7 @@ function assemble(folder) {
   for (const name of [
     'bin',
     join('dist', 'library'),
+    join('dist', 'modules'),
     join('dist', 'program'),
     'dist-help',
     'dist-web',

@@ -1,26 +1,25 @@
 // @ts-check
-// The public part of the client library: what 0.4.0 exported, and what the manual lists. All else is internal.
+// The public part of the client library: what the manual's tables list and its examples import. All else is internal.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** The last release in which every export was public. */
-const lastOpenRecord = new URL('../test/releases/0.4.0/client-exports.json', import.meta.url);
+export const libraryPages = ['client', 'client-state', 'encryption', 'exchange'].map((name) =>
+  join('docs', 'api', `${name}.md`),
+);
 
 /** A row of a table that begins with exports and their module. */
-const row = /^\| (`[^|]+)\| `(client(?:-node)?\/[\w/-]+\.js)` +\|/gm;
+const row = /^\| (`[^|]+)\| `([\w/-]+\.js)` +\|/gm;
+const importLine = /^import \{([^}]+)\} from '(?:\.|holdfast)\/dist\/(.+)';$/gm;
 
 /**
- * @param {string} checkout Its docs/api/client.md is read.
+ * @param {string} checkout Its manual is read.
  * @returns {Record<string, string[]>} The exported names, by path from `dist`.
  */
 export function publicExports(checkout) {
-  /** @type {unknown} */
-  const record = JSON.parse(readFileSync(lastOpenRecord, 'utf8'));
-  const names = /** @type {Record<string, string[]>} */ (record);
-  const manual = readFileSync(join(checkout, 'docs', 'api', 'client.md'), 'utf8');
-  for (const [, cell = '', path = ''] of manual.matchAll(row)) {
-    const listed = cell.match(/\w+/g) ?? [];
-    names[path] = [...new Set([...(names[path] ?? []), ...listed])].sort();
-  }
+  const manual = libraryPages.map((page) => readFileSync(join(checkout, page), 'utf8')).join('\n');
+  /** @type {Record<string, string[]>} */
+  const names = {};
+  for (const [, list = '', path = ''] of [...manual.matchAll(row), ...manual.matchAll(importLine)])
+    names[path] = [...new Set([...(names[path] ?? []), ...(list.match(/\w+/g) ?? [])])].sort();
   return names;
 }

@@ -10,7 +10,6 @@ import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ReleaseClient } from '../test/releases/release-client.js';
-import { clientExports } from './client-exports.js';
 import { publicExports } from './public-exports.js';
 import { fail, root } from './setup.js';
 
@@ -31,8 +30,10 @@ mkdirSync(output);
 const image = join(output, 'api.binpb.gz');
 const buf = join(root, 'node_modules', '.bin', 'buf');
 execFileSync(buf, ['build', 'proto', '--exclude-source-info', '--output', image], { cwd: checkout });
-const exported = isAtLeast('0.4.1') ? publicExports(checkout) : await clientExports(join(checkout, 'dist'));
-writeFileSync(join(output, 'client-exports.json'), `${JSON.stringify(exported, undefined, 1)}\n`);
+if (isAtLeast('0.6.1')) {
+  const exported = JSON.stringify(publicExports(checkout), undefined, 1);
+  writeFileSync(join(output, 'client-exports.json'), `${exported}\n`);
+}
 
 const program = join(checkout, 'bin', 'holdfast.js');
 const options = { cwd: folder, env: { PATH: process.env.PATH, HOLDFAST_HOME: join(folder, 'home') } };

@@ -16,9 +16,9 @@ import {
 import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { buildWeb } from './build-web.js';
-import { writeClientAliases } from './client-aliases.js';
 import { manualSources } from './manual/sources.js';
 import { pageSources } from './page-sources.js';
+import { libraryPages } from './public-exports.js';
 
 export const root = fileURLToPath(new URL('..', import.meta.url));
 
@@ -164,12 +164,12 @@ export function compile() {
     bundler,
     join('scripts', 'fast-spreads.js'),
     ...licenses,
-    join('scripts', 'client-aliases.js'),
+    join('scripts', 'public-exports.js'),
+    ...libraryPages,
   ];
   step('build', 'compiling', sources, join('dist', 'program'), () => {
     rmSync(join(root, 'dist'), { recursive: true, force: true });
     translate('tsconfig.build.json');
-    writeClientAliases(join(root, 'dist'));
     run(process.execPath, [bundler, join(root, 'dist')]);
   });
   const page = [...pageSources, 'package-lock.json', 'scripts/build-web.js', ...licenses];

@@ -1,5 +1,3 @@
-import { sourceAliases } from '../client-aliases.js';
-
 /** @type {import('../import-rules.js').Layers} */
 export const layers = {
   'src/model': [['content', 'i18n', 'markup'], ['.'], ['importing', 'incidents', 'quiet', 'search', 'slack']],
@@ -26,8 +24,6 @@ export const layers = {
     ['activity', 'drafts', 'folders', 'notifications', 'offline-copy', 'read-receipts', 'threads'],
     ['transcript'],
     ['incidents'],
-    ['worded.ts'],
-    sourceAliases,
   ],
   'src/terminal': [
     ['render'],

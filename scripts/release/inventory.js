@@ -16,6 +16,7 @@ export const billFile = 'sbom.cdx.json';
 const bundles = [
   'dist/program/LICENSES.txt',
   'dist/library/LICENSES.txt',
+  'dist/modules/LICENSES.txt',
   'dist-web/licences.txt',
   'dist-web/font-licences.txt',
   'dist-help/assets/licenses.txt',

@@ -43,11 +43,6 @@ export type ClientReason =
   | 'APPROVAL_CANCELED'
   | 'APPROVAL_TIMED_OUT';
 
-type ReasonText = string | ((message: string) => string);
-
-/** Sentences by reason, which programs can set with `translate` of worded.ts. A function gets the English one. */
-export const reasonWords: Readonly<Record<string, ReasonText | undefined>> = {};
-
 const sentences = {
   UNREACHABLE: "Can't connect to the server.",
   CONNECTION_LOST:
@@ -100,8 +95,7 @@ export class ClientError extends Error {
       readonly cause?: unknown;
     } = {},
   ) {
-    const words = reasonWords[reason] ?? errorText(reason, message);
-    super(typeof words === 'string' ? words : words(message), { cause: options.cause });
+    super(errorText(reason, message), { cause: options.cause });
     this.retryDelay = options.retryDelay;
     this.rewind = options.rewind;
   }

@@ -109,32 +109,10 @@ itLong(
     // The library needs none of the server's packages.
     await rm(join(unpacked, 'node_modules'), { recursive: true });
     await rename(unpacked, join(project, 'node_modules/holdfast'));
-    await expectEveryPathResolves(project);
     await expectExamplesRun(project);
   },
   180_000,
 );
-
-/** 0.3.0 had no `exports`, so each file could be imported. */
-async function expectEveryPathResolves(project: string): Promise<void> {
-  const file = join(project, 'paths.js');
-  await writeFile(
-    file,
-    `import { equal } from 'node:assert';
-    import { readdirSync, statSync } from 'node:fs';
-    import { createRequire } from 'node:module';
-    import { fileURLToPath } from 'node:url';
-    const { resolve } = createRequire(import.meta.url);
-    const root = import.meta.dirname + '/node_modules/';
-    for (const path of readdirSync(root, { recursive: true })) {
-      if (!statSync(root + path).isFile() || path.startsWith('holdfast/dist/library/')) continue;
-      equal(fileURLToPath(import.meta.resolve(path)), root + path);
-      equal(resolve(path), root + path);
-    }
-    for (const path of ['package', 'bin/holdfast', 'dist/program/main', 'ops/healthy']) resolve('holdfast/' + path);`,
-  );
-  run(process.execPath, file);
-}
 
 async function expectExamplesRun(project: string): Promise<void> {
   const [ping, manual] = [join(project, 'ping.ts'), join(project, 'manual.ts')];

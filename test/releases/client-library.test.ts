@@ -1,150 +1,109 @@
 import { execFile } from 'node:child_process';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { mkdir, readdir, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
-import { describe, expect, it } from 'vitest';
-import { sourceAliases } from '../../scripts/client-aliases.js';
+import { expect, it } from 'vitest';
 import { publicExports } from '../../scripts/public-exports.js';
 import { root } from '../../scripts/tests/needs.js';
+import { startPeople } from '../testkit/cli/cli-people.js';
 import { shared } from '../testkit/lifetime.js';
-import { ServerProcess } from '../testkit/server/server-process.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
 /** Names by the path of their module. */
 type Exports = Readonly<Record<string, readonly string[]>>;
 
-/** The modules that the manuals of releases name, or whose exports they name, with the types among these. */
-const documented: Exports = {
-  'client-node/file-copies.js': [],
-  'client-node/outbox-folder.js': [],
-  'client/admin-calls.js': [],
-  'client/block-calls.js': [],
-  'client/call-signals.js': [],
-  'client/chat-client.js': [],
-  'client/chat-model.js': [],
-  'client/chat-session.js': [],
-  'client/client-error.js': [],
-  'client/event-stream.js': ['StreamOptions'],
-  'client/file-calls.js': [],
-  'client/file-transfer.js': ['FileTransfer'],
-  'client/grpc-file-transfer.js': [],
-  'client/kept-chat.js': ['KeptTexts'],
-  'client/notifier.js': [],
-  'client/outbox-files.js': [],
-  'client/outbox-storage.js': ['OutboxStorage'],
-  'client/outbox.js': [],
-  'client/people.js': [],
-  'client/personal-calls.js': [],
-  'client/preview-calls.js': [],
-  'client/reader-calls.js': [],
-  'client/scheduled-calls.js': [],
-  'client/security-calls.js': [],
-  'client/shared-drafts.js': [],
-  'client/thread-key.js': [],
-  'client/thread-list.js': [],
-  'client/timeline.js': [],
-  'client/types.js': ['ChatEvent', 'Message'],
-  'client/who-has-read.js': [],
-};
-
+const execute = promisify(execFile);
+const read = (...path: string[]): string => readFileSync(join(root, ...path), 'utf8');
 const recordOf = (version: string): string => join(import.meta.dirname, version, 'client-exports.json');
 const versions = readdirSync(import.meta.dirname).filter((version) => existsSync(recordOf(version)));
 
-/** What a program prints as JSON. It runs in plain Node.js, because Vitest tolerates re-exports of missing names. */
-async function outputOf(...args: string[]): Promise<unknown> {
-  const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: root, timeout: 60_000 });
-  return JSON.parse(stdout);
+/** A project outside the clone, with what `npm pack` makes and only the package's own dependencies. */
+const project = shared(async () => {
+  const folder = await temporaryFolder();
+  const packed = join(folder, 'node_modules', 'holdfast');
+  await mkdir(packed, { recursive: true });
+  const { files, dependencies } = JSON.parse(read('package.json')) as {
+    files: string[];
+    dependencies: object;
+  };
+  // npm would run the build, which rewrites package.json under the other tests. So it packs a copy.
+  const copy = await temporaryFolder();
+  const built = files.filter((name) => name.startsWith('dist/'));
+  await execute('cp', ['-R', '--parents', ...built, copy], { cwd: root });
+  await writeFile(
+    join(copy, 'package.json'),
+    JSON.stringify({ ...(JSON.parse(read('package.json')) as object), scripts: {} }),
+  );
+  const { stdout } = await execute('npm', ['pack', '--silent', '--offline'], { cwd: copy });
+  await execute('tar', ['-xzf', join(copy, stdout.trim()), '-C', packed, '--strip-components=1']);
+  for (const name of Object.keys(dependencies)) {
+    const link = join(folder, 'node_modules', name);
+    await mkdir(dirname(link), { recursive: true });
+    await symlink(join(root, 'node_modules', name), link);
+  }
+  return folder;
+}, 120_000);
+
+/** What a program in the project prints. */
+async function outputOf(program: string): Promise<string> {
+  const args = ['--input-type=module', '--eval', program];
+  return (await execute(process.execPath, args, { cwd: project(), timeout: 60_000 })).stdout;
 }
 
-const exportsOfDist = shared(async () => {
-  const script = `import { clientExports } from "./scripts/client-exports.js";
-    console.log(JSON.stringify(await clientExports("dist")));`;
-  return (await outputOf('--input-type=module', '--eval', script)) as Exports;
-}, 60_000);
-
-function expectInDist(expected: Exports): void {
-  const current = exportsOfDist();
-  for (const [path, names] of Object.entries(expected))
-    expect.soft(current[path], path).toEqual(expect.arrayContaining([...names]));
-  expect(Object.keys(expected).filter((path) => !(path in current))).toEqual([]);
+async function missingInPackage(expected: Exports): Promise<unknown> {
+  return JSON.parse(
+    await outputOf(`const missing = [];
+      for (const [path, names] of Object.entries(${JSON.stringify(expected)})) {
+        const module = await import('holdfast/dist/' + path);
+        missing.push(...names.filter((name) => module[name] === undefined));
+      }
+      console.log(JSON.stringify(missing));`),
+  );
 }
 
-describe.each(versions)('the client library of release %s', (version) => {
-  const released = JSON.parse(readFileSync(recordOf(version), 'utf8')) as Exports;
-
-  it('has all its paths and exports in dist', () => {
-    expectInDist(released);
-  });
-
-  it.each(Object.entries(documented))('has %s in src', async (path, types) => {
-    const file = join(root, 'src', path.replace(/js$/, 'ts'));
-    const module = (await import(file)) as Record<string, unknown>;
-    expect(released[path]?.filter((name) => module[name] === undefined)).toEqual([]);
-    for (const type of types)
-      expect(readFileSync(file, 'utf8')).toMatch(new RegExp(`^export type (\\{[^}]*)?\\b${type}\\b`, 'm'));
-  });
+it("has the exports of the manual's tables and examples in the package", async () => {
+  expect(await missingInPackage(publicExports(root))).toEqual([]);
+  expect(await outputOf("console.log(typeof (await import('holdfast/client')).connect)")).toBe('function\n');
 });
 
-describe('the record of the next release', () => {
+it.each(versions)('has the exports of the manual of %s in the package', async (version) => {
+  expect(await missingInPackage(JSON.parse(readFileSync(recordOf(version), 'utf8')) as Exports)).toEqual([]);
+});
+
+it('counts every module and class that the manual or an example names as public', async () => {
+  const filesIn = async (folder: string) =>
+    (await readdir(join(root, folder), { recursive: true }))
+      .filter((name) => /\.(md|ts)$/.test(name) && !name.startsWith('reference/'))
+      .map((name) => read(folder, name));
+  const textOf = async (...folders: string[]) => (await Promise.all(folders.map(filesIn))).flat().join('\n');
+  const matches = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map(([, name = '']) => name);
   const record = publicExports(root);
+  const modules = matches(
+    await textOf('docs/api', 'docs/user', 'examples'),
+    /(?:`|dist\/)((?:api|client|client-node)\/[\w/-]+\.js)/g,
+  );
+  expect(new Set(modules)).toEqual(new Set(Object.keys(record)));
 
-  it('has only paths and exports that are in dist', () => {
-    expectInDist(record);
-  });
-
-  it('has the exports of 0.4.0 and of the manual, and no others', () => {
-    expect(record['client/people.js']).toContain('unsupported');
-    expect(record['client/rpc/notice-client.js']).toEqual(['NoticeClient']);
-    expect(record['client/rpc/service-client.js']).toBeUndefined();
-  });
-
-  it('has every class and module that the manual mentions', () => {
-    const manual = ['client.md', 'client-state.md']
-      .map((page) => readFileSync(join(root, 'docs', 'api', page), 'utf8'))
-      .join('');
-    const publicNames = new Set(Object.values(record).flat());
-    const current = exportsOfDist();
-    const classes = Object.values(current)
-      .flat()
-      .filter((name) => /^[A-Z]/.test(name) && !publicNames.has(name));
-    const modules = Object.keys(current).filter((path) => !(path in record));
-    expect(classes.filter((name) => new RegExp(`(\`|new )${name}\\b`).test(manual))).toEqual([]);
-    expect(modules.filter((path) => manual.includes(path.slice(path.indexOf('/') + 1)))).toEqual([]);
-  });
+  const manual = ['client', 'client-state', 'encryption'].map((page) => read('docs/api', `${page}.md`)).join();
+  const mentioned = matches(await textOf('src/client', 'src/client-node'), /^export class (\w+)/gm).filter(
+    (name) => new RegExp(`(\`|new )${name}\\b`).test(manual),
+  );
+  expect(Object.values(record).flat()).toEqual(expect.arrayContaining(mentioned));
 });
 
-describe('the client library', () => {
-  it('runs a program that was written for 0.3.0', async () => {
-    const server = await ServerProcess.start(await temporaryFolder());
-    const program = join(import.meta.dirname, '0.3.0', 'client-program.js');
-    expect(await outputOf(program, join(root, 'dist'), server.address)).toEqual({
-      markup: ['bold'],
-      saved: ['*hello*'],
-      file: ['plan.txt', 4],
-      blocked: ['ben'],
-    });
-  });
-
-  it('has the suite for storages of an outbox at its released path', async () => {
-    expect(await import('../../src/client/contract/outbox-storage.js')).toHaveProperty(
-      'describeOutboxStorage',
-    );
-  });
-
-  it('is not imported through its aliases in this project', () => {
-    const aliases = sourceAliases.map((name) => join(root, 'src', 'client', name));
-    const importers = ['src', 'web/src', 'web/worker', 'test', 'harness', 'robustness', 'bench', 'examples']
-      .flatMap((folder) =>
-        readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map((name) =>
-          join(root, folder, name),
-        ),
-      )
-      .filter((file) => /\.tsx?$/.test(file))
-      .filter((file) =>
-        [...readFileSync(file, 'utf8').matchAll(/'(\.[^']*)\.js'/g)].some(([, path = '']) =>
-          aliases.includes(join(dirname(file), `${path}.ts`)),
-        ),
-      );
-    expect(importers).toEqual([]);
-  });
+it("runs the manual's example for encryption from the package", async () => {
+  const { server, people } = await startPeople('ann', 'ben');
+  await people.ben.run(['encryption', 'setup']);
+  const [, example = ''] = /```ts\n([^]*?)```/.exec(read('docs/api/encryption.md')) ?? [];
+  const output = await outputOf(`import { ChatClient } from 'holdfast/dist/client/chat-client.js';
+    import { GrpcTransports } from 'holdfast/dist/client-node/grpc-transports.js';
+    const { saved, servers, stateFolder } = ${JSON.stringify({ saved: people.ann.saved, servers: [server.address], stateFolder: await temporaryFolder() })};
+    const transports = new GrpcTransports();
+    const client = ChatClient.create({ servers, addresses: 'grpc', createTransport: transports.create }).as(saved.token);
+    ${example}
+    const [{ text, encryption: trust }] = (await client.listMessages({ target: { conversationId: id } })).items;
+    console.log(text, trust);
+    transports.close();`);
+  expect(output).toMatch(/^Recovery key: .+\nRotate the keys confirmed\n$/);
 });

@@ -6,15 +6,7 @@ import {
 } from '../../api/holdfast/v1/conversation_pb.js';
 import { encodeContent } from '../../wire/content.js';
 import { histories, joins, levels, permissions, receipts, roles } from '../../wire/names.js';
-import type {
-  ConversationKind as Kind,
-  GroupSettings,
-  MemberRole as Role,
-  MessageExtras,
-  Notifications,
-  PageRequest,
-  Target,
-} from '../types.js';
+import type { ConversationKind as Kind, GroupSettings, MemberRole as Role, MessageExtras, Notifications, Target } from '../types.js';
 
 // Converts the client's types to the API's.
 
@@ -44,21 +36,8 @@ export function encodeExtras(extras: MessageExtras) {
   };
 }
 
-/** A released export. Requests take a `PageRequest` as it is. */
-export function encodePage({ pageSize = 0, pageToken = '' }: PageRequest) {
-  return { pageSize, pageToken };
-}
-
 /** Where a page of messages begins. `beforeSeq` and `afterSeq` exclude each other. */
 export type Bound = { readonly beforeSeq?: number | undefined; readonly afterSeq?: number | undefined };
-
-/** A released export. Requests take a `Bound` as it is. */
-export function encodeBound({ beforeSeq, afterSeq }: Bound) {
-  return {
-    ...(beforeSeq !== undefined && { beforeSeq: BigInt(beforeSeq) }),
-    ...(afterSeq !== undefined && { afterSeq: BigInt(afterSeq) }),
-  };
-}
 
 /** Leaves the list empty for direct conversations alone, which is the servers' default. */
 export function encodeKinds(kinds: readonly Kind[] = []): ConversationKind[] {

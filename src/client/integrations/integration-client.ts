@@ -21,7 +21,7 @@ import { pick, pickIfSet } from '../codec/pick.js';
 import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
 import { ServiceClient } from '../rpc/service-client.js';
 
-export { noJsonFields, noRules, ruleLimits } from '../../model/content/integrations.js';
+export { noJsonFields, ruleLimits } from '../../model/content/integrations.js';
 export type {
   AlertLabel,
   AlertLink,

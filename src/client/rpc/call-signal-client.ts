@@ -5,7 +5,7 @@ import { pick } from '../codec/pick.js';
 import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
 import { ServiceClient } from './service-client.js';
 
-export { maxSignalBytes, maxCallMembers, ringTag } from '../../model/calls.js';
+export { maxCallMembers, ringTag } from '../../model/calls.js';
 export type { CallSettings, CallSignal, OwnCallSignal, RingRequest, RingState } from '../../model/calls.js';
 
 const rpc = CallService.method;

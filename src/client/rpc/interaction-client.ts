@@ -17,7 +17,6 @@ import type { ExtensibleClient, RequestOptions } from '../transport/failover.js'
 import { ServiceClient } from './service-client.js';
 
 export type { Button, Buttons } from '../../model/content/content.js';
-export { interactionLimits } from '../../model/content/interactions.js';
 export type {
   ButtonPress,
   CommandInput,

@@ -8,7 +8,7 @@ import type { ExtensibleClient, RequestOptions } from '../transport/failover.js'
 import type { Target } from '../types.js';
 import { ServiceClient } from './service-client.js';
 
-export { maxScheduleDelay, maxScheduled } from '../../model/scheduled.js';
+export { maxScheduleDelay } from '../../model/scheduled.js';
 export type { ScheduledChange, ScheduledMessage } from '../../model/scheduled.js';
 
 /** `id`: 1 to 32 letters, digits, '-' and '_', new for each message. With the same one, a retry schedules it once. */

@@ -41,7 +41,6 @@ import type { ExtensibleClient, RequestOptions } from '../transport/failover.js'
 import type { Message } from '../types.js';
 import { ServiceClient } from './service-client.js';
 
-export { alertLimits } from '../../model/content/alert-limits.js';
 export type {
   AlertFilter,
   AlertHistoryPage,
@@ -49,7 +48,7 @@ export type {
   UnresolvedAlerts,
   UrgentAlert,
 } from '../../model/alerts.js';
-export { firstAcknowledgement, isUnresolved } from '../../model/content/urgent-actions.js';
+export { firstAcknowledgement } from '../../model/content/urgent-actions.js';
 export type { UrgentAction } from '../../model/content/urgent-actions.js';
 export { defaultPolicy, urgentLimits } from '../../model/content/urgent.js';
 export { urgentTag } from '../../model/push-payload.js';

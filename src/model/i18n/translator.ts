@@ -38,8 +38,6 @@ export const wordForms: Readonly<Record<string, { readonly form: string; readonl
 
 /** Formats the messages of a catalogue in one language, and in English those that the language lacks. */
 export class Translator<Keys extends string> {
-  /** Functions in place of messages. Only src/client/worded.ts sets them. */
-  readonly overrides = new Map<string, (values: Values) => string>();
   /** Set by `use`. */
   locale = 'en';
   private language = 'en';
@@ -66,8 +64,6 @@ export class Translator<Keys extends string> {
 
   /** As `t`, but the compiler does not check the values. */
   format(key: Keys, values: Values = {}): string {
-    const override = this.overrides.get(key);
-    if (override) return override(values);
     const isTranslated = this.isTranslated(key);
     const message = (isTranslated ? this.translation[key] : this.english[key]) ?? key;
     // Most messages have neither arguments nor escapes.

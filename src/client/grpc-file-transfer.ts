@@ -1,3 +1,0 @@
-// A released import path, for outside programs only.
-export { grpcFileTransfer, grpcFiles } from './files/grpc-file-transfer.js';
-export type { ReadableContent } from './files/grpc-file-transfer.js';

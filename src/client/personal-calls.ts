@@ -1,2 +1,0 @@
-// A released import path, for outside programs only.
-export { PersonalClient as PersonalCalls } from './rpc/personal-client.js';

@@ -1,2 +1,0 @@
-// A released import path, for outside programs only.
-export { parseThreadKey, threadKey } from './rules/thread-key.js';

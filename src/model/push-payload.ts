@@ -18,13 +18,13 @@ export type PushPayload = {
   readonly group?: string;
   /** The message is an answer in the thread whose root has this number. */
   readonly thread?: number;
-  /** The same in a direct conversation. Service workers of 0.4.0 take `thread` for a channel's. */
+  /** The same in a direct conversation. */
   readonly directThread?: number;
   /** Name of the author. */
   readonly sender?: string;
   /** One line. Missing if the user wants no texts in notifications. */
   readonly text?: string;
-  /** Is shown in place of `text`, which says the same in English for older workers. Without texts, only for calls. */
+  /** Is shown in place of `text`, which says the same in English. Without texts, only for calls. */
   readonly summary?: ContentSummary;
   /** The message is a call that can be answered now. */
   readonly rings?: true;
@@ -42,7 +42,7 @@ export type PushPayload = {
     readonly sender?: string;
     readonly group?: string;
   };
-  /** The same for a reminder with its own `text`. Then `reminder` is only for older workers, and names no message. */
+  /** The same for a reminder with its own `text`. */
   readonly textReminder?: true;
   /** Notices of one kind. Then `seq` is the time, `sender` says in English what has happened, and `text` says where. */
   readonly notice?: {
@@ -76,7 +76,6 @@ export type PushPayload = {
 /** A POST to this path, followed by a token, acknowledges. 200: done; 410: the token is void; 503: try again. */
 export const acknowledgePath = '/acknowledge/';
 
-/** Older workers open `#/conversation/TAG`, which is the message. */
 export function urgentTag(message: { readonly conversationId: string; readonly seq: number }): string {
   return `${message.conversationId}/${message.seq}`;
 }
@@ -85,7 +84,6 @@ export function drillTag(drill: { readonly createTime: number }): string {
   return `drill-${drill.createTime}`;
 }
 
-/** The tag of every drill of a 0.4 server is 'drill'. */
 export function isDrillTag(tag: string): boolean {
-  return /^drill(-\d+)?$/.test(tag);
+  return /^drill-\d+$/.test(tag);
 }

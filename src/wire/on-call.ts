@@ -99,11 +99,6 @@ export function decodeShift(shift: api.Shift): Shift {
   return { accountId, username, ...timesOf(shift), ...source, ...(team !== '' && { team }) };
 }
 
-/** Version 0.5.0 sends only the first. */
-export function decodeShifts(all: readonly api.Shift[], first: api.Shift | undefined): readonly Shift[] {
-  return (all.length === 0 && first ? [first] : all).map(decodeShift);
-}
-
 export function encodeOverride(override: Override): MessageInitShape<typeof api.ScheduleOverrideSchema> {
   return { id: override.id, shift: encodeShiftPart(override), replaces: override.replaces ?? '' };
 }
@@ -193,7 +188,7 @@ export function decodeSchedule(schedule: api.Schedule | undefined): Schedule {
       },
     }),
     ...(nextHandoffTime && { nextHandoff: timestampMs(nextHandoffTime) }),
-    currentShifts: decodeShifts(currentShifts, current),
+    currentShifts: currentShifts.map(decodeShift),
     teams,
     warnings: warnings.flatMap(decodeWarning),
   };

@@ -180,7 +180,6 @@ it('names the author in a push, and pushes the text of a text reminder', async (
   expect(payloads).toContainEqual(
     expect.objectContaining({
       textReminder: true,
-      reminder: { conversationId: '', seq: 0 },
       text: 'Buy milk',
     }),
   );

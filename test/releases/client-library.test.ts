@@ -85,7 +85,9 @@ it('counts every module and class that the manual or an example names as public'
   );
   expect(new Set(modules)).toEqual(new Set(Object.keys(record)));
 
-  const manual = ['client', 'client-state', 'encryption'].map((page) => read('docs/api', `${page}.md`)).join();
+  const manual = ['client', 'client-state', 'encryption']
+    .map((page) => read('docs/api', `${page}.md`))
+    .join();
   const mentioned = matches(await textOf('src/client', 'src/client-node'), /^export class (\w+)/gm).filter(
     (name) => new RegExp(`(\`|new )${name}\\b`).test(manual),
   );

@@ -6,7 +6,14 @@ import {
 } from '../../api/holdfast/v1/conversation_pb.js';
 import { encodeContent } from '../../wire/content.js';
 import { histories, joins, levels, permissions, receipts, roles } from '../../wire/names.js';
-import type { ConversationKind as Kind, GroupSettings, MemberRole as Role, MessageExtras, Notifications, Target } from '../types.js';
+import type {
+  ConversationKind as Kind,
+  GroupSettings,
+  MemberRole as Role,
+  MessageExtras,
+  Notifications,
+  Target,
+} from '../types.js';
 
 // Converts the client's types to the API's.
 

@@ -55,5 +55,4 @@ describe('a group without a handle', () => {
       ) as string,
     });
   });
-
 });

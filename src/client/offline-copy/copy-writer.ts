@@ -105,7 +105,8 @@ export class CopyWriter {
     this.next = allocate(this.entries.values(), this.budget, this.postponed).next;
     if (!this.next) this.postponed.clear();
     const texts = new Map<string, string | undefined>();
-    for (const [id, copy] of this.changed) texts.set(copyNames.conversation(id), copy && JSON.stringify(copy));
+    for (const [id, copy] of this.changed)
+      texts.set(copyNames.conversation(id), copy && JSON.stringify(copy));
     const index = JSON.stringify({ isListed: this.isListed, entries: [...this.entries.values()] });
     if (index !== this.writtenIndex) texts.set(copyNames.index, index);
     if (texts.size === 0 && checkpoint?.time === this.checkpoint?.time) return;

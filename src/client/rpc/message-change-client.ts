@@ -48,7 +48,8 @@ export class MessageChangeClient extends ServiceClient {
     const { conversationId, seq, text, content, base } = request;
     const { clientEditId = this.failover.parts.random.id() } = request;
     // In `{ ...message, text }`, the content is the outdated one.
-    const isCurrent = content && content.type !== 'urgent' && (text === '' || text === textWith(content, text));
+    const isCurrent =
+      content && content.type !== 'urgent' && (text === '' || text === textWith(content, text));
     const query = {
       conversationId,
       seq,

@@ -118,7 +118,6 @@ export class MonitorClient extends ServiceClient {
   }
 }
 
-
 function decodeMonitor(given: api.HeartbeatMonitor | undefined): HeartbeatMonitor {
   const monitor = given ?? create(api.HeartbeatMonitorSchema);
   const problem = heartbeatProblems.nameOf(monitor.problem);

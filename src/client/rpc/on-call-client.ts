@@ -16,7 +16,6 @@ import {
   decodeOverride,
   decodeSchedule,
   decodeShift,
-  decodeShifts,
   encodeSettings,
   encodeShiftPart,
 } from '../../wire/on-call.js';
@@ -84,7 +83,7 @@ export class OnCallClient extends ServiceClient {
     const reply = await this.repeat(rpc.getOnCall, { name, time }, options);
     return {
       ...pick(reply, 'name', 'timeZone', 'time'),
-      shifts: decodeShifts(reply.shifts, reply.shift),
+      shifts: reply.shifts.map(decodeShift),
       ...(reply.shift && { shift: decodeShift(reply.shift) }),
       ...(reply.next && { next: decodeShift(reply.next) }),
     };

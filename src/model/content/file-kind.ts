@@ -27,7 +27,7 @@ const maxStickerBytes = 1_200_000;
 /** A voice message is loaded whole. Browsers that ignore the wanted bit rate record with up to 256 kbit/s. */
 const maxVoiceBytes = { atOnce: 500_000, perSecond: 32_000, inAll: 30_000_000 };
 
-/** Whether a file with this content can be of the kind. Older servers take all WebM for video. */
+/** Whether a file with this content can be of the kind. Older servers have stored all WebM as video. */
 export function fitsKind(kind: FileKind, { type, size, width = 0, height = 0 }: Media): boolean {
   if (kind.type === 'sticker')
     return (

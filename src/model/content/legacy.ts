@@ -1,4 +1,4 @@
-// The only reader of the forms in which version 0.3 stores and sends polls, calls, voice messages and stickers.
+// The only reader of the forms in which version 0.3 has stored polls, calls, voice messages and stickers.
 import { pollLimits } from './content.js';
 import type { Call, Poll } from './content.js';
 import { bars, fallbackText, pollSigns, voteEmoji } from './fallback.js';

@@ -73,7 +73,7 @@ export type Layer = {
   readonly skipsUncovered?: true;
 };
 
-/** Whether a layer has an option that version 0.5.0 doesn't know. */
+/** Whether a layer has any option beyond its people and turns. */
 export function hasLayerOptions({ from, end, alongside, skipsUncovered }: Layer): boolean {
   return [from, end, alongside, skipsUncovered].some(Boolean);
 }

@@ -190,9 +190,9 @@ export class CallManager {
     const conversationId = this.board.view.call?.conversationId;
     if (conversationId === undefined) return;
     await this.signals.ring(
-{ conversationId, username: member.username, state: 'ringing' },
-{ patience: times.ring },
-);
+      { conversationId, username: member.username, state: 'ringing' },
+      { patience: times.ring },
+    );
     if (this.board.view.call?.conversationId === conversationId) this.board.invite(member);
     this.view.changed();
   }

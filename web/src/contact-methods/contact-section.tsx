@@ -34,9 +34,7 @@ export function ContactSection() {
   return (
     <Section title={t('contact.title')} lead={t('contact.lead')}>
       {!contacts && problem === '' && <PaneLoading />}
-      {!contacts && problem !== '' && (
-        <Notice look="warn">{problem}</Notice>
-      )}
+      {!contacts && problem !== '' && <Notice look="warn">{problem}</Notice>}
       {contacts && (
         <>
           {problem !== '' && <Notice look="warn">{t('contact.stale', { problem })}</Notice>}

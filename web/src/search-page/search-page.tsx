@@ -87,8 +87,7 @@ export function SearchPage({ query }: { readonly query: string }) {
         />
         <div className={styles.below}>
           <p role="status" className={query === '' || isNothing ? 'hidden-but-read' : styles.note}>
-            {query !== '' &&
-              (note ?? (answered ? found : t('search.searching')))}
+            {query !== '' && (note ?? (answered ? found : t('search.searching')))}
           </p>
           <OnlyJoinedChoice />
         </div>

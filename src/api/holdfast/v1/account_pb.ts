@@ -579,8 +579,7 @@ export enum Layout {
   TEAM = 2,
 
   /**
-   * The sender's avatar, name and time are above the text. The default in new workspaces. Choosing it fails with
-   * UPGRADE_UNFINISHED while any node runs version 0.4.
+   * The sender's avatar, name and time are above the text. The default in new workspaces.
    *
    * @generated from enum value: LAYOUT_STANDARD = 3;
    */

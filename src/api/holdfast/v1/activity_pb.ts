@@ -266,8 +266,7 @@ export const ActivityService: GenService<{
     output: typeof ListKeywordsResponseSchema;
   },
   /**
-   * Removes the keywords in `remove`, then adds the keywords in `add`. Idempotent. Fails with UPGRADE_UNFINISHED
-   * while any node runs a version without keywords.
+   * Removes the keywords in `remove`, then adds the keywords in `add`. Idempotent.
    *
    * @generated from rpc holdfast.v1.ActivityService.UpdateKeywords
    */

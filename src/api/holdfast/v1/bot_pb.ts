@@ -353,24 +353,23 @@ export type CreateBotTokenRequest = Message<"holdfast.v1.CreateBotTokenRequest">
   label: string;
 
   /**
-   * Sends an urgent message when an alert starts firing at the token's webhook, and resolves the message when the
-   * alert ends. Ignored for the READ scope and by older servers, so check `info` in the response.
+   * Sends an urgent message when an alert starts firing at the token's webhook, and resolves the message when the alert
+   * ends. Ignored for the READ scope.
    *
    * @generated from field: bool urgent_alerts = 5;
    */
   urgentAlerts: boolean;
 
   /**
-   * Ignored for the POST scope and by older servers.
+   * Ignored for the POST scope.
    *
    * @generated from field: holdfast.v1.BotReach reach = 6;
    */
   reach: BotReach;
 
   /**
-   * Sends every post to the token's webhook as an urgent message, unless the post repeats or resolves an alert. Fails
-   * with UPGRADE_UNFINISHED while any node runs 0.4.0. Ignored for the READ scope and by older servers, so check
-   * `info` in the response.
+   * Sends every post to the token's webhook as an urgent message, unless the post repeats or resolves an alert. Ignored
+   * for the READ scope.
    *
    * @generated from field: bool urgent = 7;
    */

@@ -355,8 +355,7 @@ export type Button = Message<"holdfast.v1.Button"> & {
   rowId: string;
 
   /**
-   * If set, clients ask before they press the button. Clients older than 0.5.0 don't. Fails with UPGRADE_UNFINISHED in
-   * a message until the upgrade to 0.5.0 is finished.
+   * If set, clients ask before they press the button.
    *
    * @generated from field: holdfast.v1.ButtonConfirmation confirm = 7;
    */

@@ -1131,11 +1131,10 @@ export type CreateGroupRequest = Message$1<"holdfast.v1.CreateGroupRequest"> & {
   preview: boolean;
 
   /**
-   * Set this if the user selected people but didn't enter a name. If an unnamed channel already has exactly the
-   * caller and these people as members, it is returned unchanged, no matter who created it. The other fields apply
-   * only if a new channel is created. `title` defaults to the usernames, and `client_group_id` isn't needed. This
-   * field has no effect if the channel has a handle, is public or restricts posting, or on nodes that run version
-   * 0.3.
+   * Set this if the user selected people but didn't enter a name. If an unnamed channel already has exactly the caller
+   * and these people as members, it is returned unchanged, no matter who created it. The other fields apply only if a
+   * new channel is created. `title` defaults to the usernames, and `client_group_id` isn't needed. This field has no
+   * effect if the channel has a handle, is public or restricts posting.
    *
    * @generated from field: bool unnamed = 12;
    */
@@ -1215,7 +1214,7 @@ export type UpdateGroupRequest = Message$1<"holdfast.v1.UpdateGroupRequest"> & {
   adding: GroupPermission;
 
   /**
-   * Applies to future messages. Fails with UPGRADE_UNFINISHED while any node runs an older version.
+   * Applies to future messages.
    *
    * @generated from field: holdfast.v1.ReadReceipts read_receipts = 10;
    */
@@ -2445,8 +2444,6 @@ export const GroupEventKindSchema: GenEnum<GroupEventKind> = /*@__PURE__*/
 
 /**
  * Manages conversations, read positions, channels and channel members. The API calls a channel a group.
- *
- * The methods for channels fail with GROUPS_NOT_READY while any node runs a version without channels.
  *
  * @generated from service holdfast.v1.ConversationService
  */

@@ -40,7 +40,7 @@ export type AddressedPerson = Message<"holdfast.v1.AddressedPerson"> & {
   username: string;
 
   /**
-   * A new account is a guest, whatever the request's `guest` says. Nodes that run version 0.5 or earlier ignore this field.
+   * A new account is a guest, whatever the request's `guest` says.
    *
    * @generated from field: bool guest = 4;
    */
@@ -66,7 +66,7 @@ export type ReadAddressListRequest = Message<"holdfast.v1.ReadAddressListRequest
   content: Uint8Array;
 
   /**
-   * The client passes on each person's `guest`. Without this, guests are skipped.
+   * Ignored. Version 0.6.0 skips guests without it.
    *
    * @generated from field: bool knows_guests = 2;
    */
@@ -172,7 +172,7 @@ export type ReadAddressListResponse = Message<"holdfast.v1.ReadAddressListRespon
   skipped: SkippedEntry[];
 
   /**
-   * False from nodes that run version 0.5 or earlier, which read guests as members.
+   * Always true.
    *
    * @generated from field: bool knows_guests = 3;
    */

@@ -167,7 +167,6 @@ export const RemoveEmojiResponseSchema: GenMessage<RemoveEmojiResponse> = /*@__P
 export const EmojiService: GenService<{
   /**
    * Adds a custom emoji. Guests can't call this. A workspace can have up to 10,000 (EMOJI_TOO_MANY). Idempotent.
-   * Fails with UPGRADE_UNFINISHED while any node runs a version without custom emoji.
    *
    * @generated from rpc holdfast.v1.EmojiService.AddEmoji
    */

@@ -1386,8 +1386,7 @@ export const AppendToRosterResponseSchema: GenMessage<AppendToRosterResponse> = 
 
 /**
  * Stores and forwards the keys of end-to-end encrypted conversations (docs/api/encryption.md). Keys, secrets and roster
- * entries are opaque text to the server, which checks only their owner and their size. Changes fail with
- * UPGRADE_UNFINISHED while any node runs a version without this service.
+ * entries are opaque text to the server, which checks only their owner and their size.
  *
  * @generated from service holdfast.v1.EncryptionService
  */

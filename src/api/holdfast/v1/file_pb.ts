@@ -87,9 +87,9 @@ export type CreateFileRequest = Message<"holdfast.v1.CreateFileRequest"> & {
   keepDetails: boolean;
 
   /**
-   * Marks the file as a voice message or a sticker, and lets the server choose its name. For an ordinary file, set
-   * this without a type. If it is unset, the server recognizes the file names that version 0.3 gives to voice
-   * messages and stickers. Upload fails with FILE_KIND_INVALID if the content doesn't match the kind.
+   * Marks the file as a voice message or a sticker, and lets the server choose its name. For an ordinary file, set this
+   * without a type. If it is unset, the server recognizes the file names that it gives to voice messages and stickers.
+   * Upload fails with FILE_KIND_INVALID if the content doesn't match the kind.
    *
    * @generated from field: holdfast.v1.FileKind kind = 5;
    */
@@ -455,8 +455,7 @@ export const FilePreviewSchema: GenEnum<FilePreview> = /*@__PURE__*/
 
 /**
  * Uploads and downloads files. Upload a file first, then attach it to a message with SendMessageRequest.file_ids. The
- * web port also transfers files over plain HTTP, with range support (docs/api/files.md). All methods fail with
- * UPGRADE_UNFINISHED while any node runs a version without files.
+ * web port also transfers files over plain HTTP, with range support (docs/api/files.md).
  *
  * @generated from service holdfast.v1.FileService
  */

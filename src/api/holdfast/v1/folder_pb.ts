@@ -230,8 +230,8 @@ export const SetFolderResponseSchema: GenMessage<SetFolderResponse> = /*@__PURE_
 
 /**
  * Manages the folders that the caller uses to organize conversations. PersonalChanged.folders reports changes. Each
- * request changes only the fields that it sets, so concurrent changes from several devices all take effect. All
- * methods are idempotent. Changes fail with UPGRADE_UNFINISHED while any node runs a version without folders.
+ * request changes only the fields that it sets, so concurrent changes from several devices all take effect. All methods
+ * are idempotent.
  *
  * @generated from service holdfast.v1.FolderService
  */

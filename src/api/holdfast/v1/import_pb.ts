@@ -664,8 +664,7 @@ export type ImportedMessage = Message<"holdfast.v1.ImportedMessage"> & {
   text: string;
 
   /**
-   * The first message of the thread, which can be in the same request. Until the upgrade from 0.4.0 is finished,
-   * a reply in a direct conversation quotes this message instead.
+   * The first message of the thread, which can be in the same request.
    *
    * @generated from field: uint64 thread_seq = 6;
    */

@@ -913,8 +913,7 @@ export const IncidentMarkSchema: GenEnum<IncidentMark> = /*@__PURE__*/
  * they can be encrypted and every client shows them. A person's urgent message in the channel is a page of the incident,
  * and doesn't count as an alert.
  *
- * Every member can change an incident. A private one doesn't exist for anyone else (CONVERSATION_NOT_FOUND). Changes fail
- * with UPGRADE_UNFINISHED while any node runs a version without this service.
+ * Every member can change an incident. A private one doesn't exist for anyone else (CONVERSATION_NOT_FOUND).
  *
  * @generated from service holdfast.v1.IncidentService
  */

@@ -549,8 +549,7 @@ export const ListCommandsResponseSchema: GenMessage<ListCommandsResponse> = /*@_
   messageDesc(file_holdfast_v1_interaction, 20);
 
 /**
- * Button presses, ephemeral replies and slash commands for bots. All requests are safe to retry. Changes fail with
- * UPGRADE_UNFINISHED while any node runs a version without this service.
+ * Button presses, ephemeral replies and slash commands for bots. All requests are safe to retry.
  *
  * @generated from service holdfast.v1.InteractionService
  */

@@ -57,7 +57,7 @@ export type MailServer = Message<"holdfast.v1.MailServer"> & {
   linkUrl: string;
 
   /**
-   * If set, `user` signs in with OAuth2 instead of a password. Fails with UPGRADE_UNFINISHED before schema 8.
+   * If set, `user` signs in with OAuth2 instead of a password.
    *
    * @generated from field: holdfast.v1.MailOAuth2 oauth2 = 7;
    */
@@ -191,7 +191,7 @@ export const SetMailServerRequestSchema: GenMessage<SetMailServerRequest> = /*@_
  */
 export type SetMailServerResponse = Message<"holdfast.v1.SetMailServerResponse"> & {
   /**
-   * False if the request had no `oauth2`, or if an older server has ignored it.
+   * False if the request had no `oauth2`.
    *
    * @generated from field: bool uses_oauth2 = 1;
    */

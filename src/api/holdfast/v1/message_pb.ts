@@ -493,8 +493,7 @@ export type SearchMessagesRequest = Message<"holdfast.v1.SearchMessagesRequest">
 
   /**
    * Also searches the public channels that the caller hasn't joined, as far as Conversation.preview lets the caller
-   * read them. Without this, such a channel is searched only if `conversation_id` or `in:#handle` names it. Nodes that
-   * run version 0.4 or earlier ignore this field.
+   * read them. Without this, such a channel is searched only if `conversation_id` or `in:#handle` names it.
    *
    * @generated from field: bool include_unjoined = 8;
    */
@@ -502,7 +501,7 @@ export type SearchMessagesRequest = Message<"holdfast.v1.SearchMessagesRequest">
 
   /**
    * Words also match their other English forms, so `deploying` finds "deployed". Phrases, `word*` and excluded words
-   * still match only as typed. Nodes that run version 0.5 or earlier ignore this field.
+   * still match only as typed.
    *
    * @generated from field: bool word_forms = 9;
    */

@@ -537,8 +537,7 @@ export const ScheduleCalendarSchema: GenMessage<ScheduleCalendar> = /*@__PURE__*
 export type ListSchedulesRequest = Message<"holdfast.v1.ListSchedulesRequest"> & {
   /**
    * If this or `end_time` is set, the response has `calendars` for the period instead of `schedules`. After 20,000
-   * shifts, the remaining schedules are in `schedules`: use GetSchedule for them. Version 0.5.0 ignores both fields.
-   * Default: now.
+   * shifts, the remaining schedules are in `schedules`: use GetSchedule for them. Default: now.
    *
    * @generated from field: google.protobuf.Timestamp start_time = 1;
    */
@@ -733,7 +732,7 @@ export type PreviewScheduleResponse = Message<"holdfast.v1.PreviewScheduleRespon
   changes: ShiftChange[];
 
   /**
-   * When the edit would take effect. Unset by version 0.5.0, which ignores dates, the layers' options and `replaces`.
+   * When the edit would take effect.
    *
    * @generated from field: google.protobuf.Timestamp effective_time = 4;
    */
@@ -888,8 +887,8 @@ export type UpdateScheduleRequest = Message<"holdfast.v1.UpdateScheduleRequest">
   replacesPlanned: boolean;
 
   /**
-   * The caller knows the layers' `from`, `end`, `alongside` and `skips_uncovered`. Without this, an edit that would
-   * remove all of them fails with SCHEDULE_CLIENT_OUTDATED.
+   * Ignored. Without it, version 0.6.0 refuses an edit that removes every `from`, `end`, `alongside` and
+   * `skips_uncovered`.
    *
    * @generated from field: bool knows_layer_options = 5;
    */

@@ -662,7 +662,7 @@ export const PresenceStateSchema: GenEnum<PresenceState> = /*@__PURE__*/
  */
 export const PeopleService: GenService<{
   /**
-   * Changes the caller's profile. Fails with UPGRADE_UNFINISHED while any node runs an older version.
+   * Changes the caller's profile.
    *
    * @generated from rpc holdfast.v1.PeopleService.SetProfile
    */

@@ -361,8 +361,6 @@ export const SavedMessageSchema: GenMessage<SavedMessage> = /*@__PURE__*/
  * The caller's personal data, which is private and shared across their devices. Subscribe with `personal` to receive
  * changes.
  *
- * Changes fail with UPGRADE_UNFINISHED while any node runs a version that doesn't support them.
- *
  * @generated from service holdfast.v1.PersonalService
  */
 export const PersonalService: GenService<{

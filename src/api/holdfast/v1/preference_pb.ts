@@ -95,7 +95,7 @@ export const PreferenceService: GenService<{
     output: typeof GetPreferencesResponseSchema;
   },
   /**
-   * Sets the caller's layout. Fails with UPGRADE_UNFINISHED while any node runs version 0.3.
+   * Sets the caller's layout.
    *
    * @generated from rpc holdfast.v1.PreferenceService.SetLayout
    */

@@ -160,8 +160,7 @@ export const RemovePushSubscriptionResponseSchema: GenMessage<RemovePushSubscrip
  */
 export const PushService: GenService<{
   /**
-   * Returns the key that browsers need to subscribe, and the current session's subscription. Fails with
-   * UPGRADE_UNFINISHED while any node runs an older version.
+   * Returns the key that browsers need to subscribe, and the current session's subscription.
    *
    * @generated from rpc holdfast.v1.PushService.GetPush
    */

@@ -447,8 +447,7 @@ export const QuietService: GenService<{
     output: typeof GetQuietHoursResponseSchema;
   },
   /**
-   * Updates the fields that are set in the request, in one atomic change. Fails with UPGRADE_UNFINISHED while any
-   * node runs an older version.
+   * Updates the fields that are set in the request, in one atomic change.
    *
    * @generated from rpc holdfast.v1.QuietService.UpdateQuietHours
    */

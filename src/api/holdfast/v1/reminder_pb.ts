@@ -271,8 +271,7 @@ export const RemoveReminderResponseSchema: GenMessage<RemoveReminderResponse> = 
  */
 export const ReminderService: GenService<{
   /**
-   * Sets or moves the reminder for a message. Each person can have up to 100 reminders (REMINDERS_TOO_MANY). Fails
-   * with UPGRADE_UNFINISHED while any node runs a version without reminders.
+   * Sets or moves the reminder for a message. Each person can have up to 100 reminders (REMINDERS_TOO_MANY).
    *
    * @generated from rpc holdfast.v1.ReminderService.SetReminder
    */
@@ -282,8 +281,7 @@ export const ReminderService: GenService<{
     output: typeof SetReminderResponseSchema;
   },
   /**
-   * Sets or replaces a reminder that has its own text instead of a message. It counts toward the same limit. Fails with
-   * UPGRADE_UNFINISHED while any node runs version 0.4.
+   * Sets or replaces a reminder that has its own text instead of a message. It counts toward the same limit.
    *
    * @generated from rpc holdfast.v1.ReminderService.SetTextReminder
    */

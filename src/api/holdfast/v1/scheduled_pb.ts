@@ -100,10 +100,9 @@ export const ScheduledMessageSchema: GenMessage<ScheduledMessage> = /*@__PURE__*
  */
 export type ScheduleMessageRequest = Message<"holdfast.v1.ScheduleMessageRequest"> & {
   /**
-   * 1 to 64 visible ASCII characters. Use a new ID for each message, and the same ID when you retry. The sent
-   * message's client_message_id is `scheduled-ID`. If the ID has more than 54 characters, it is `scheduled:HASH`
-   * instead (SHA-256, base64url). Until the data is upgraded to schema 6, an ID can have only up to 32 letters,
-   * digits, '-' and '_'.
+   * 1 to 64 visible ASCII characters. Use a new ID for each message, and the same ID when you retry. The sent message's
+   * client_message_id is `scheduled-ID`. If the ID has more than 54 characters, it is `scheduled:HASH` instead
+   * (SHA-256, base64url).
    *
    * @generated from field: string id = 1;
    */
@@ -310,8 +309,6 @@ export const ListScheduledResponseSchema: GenMessage<ListScheduledResponse> = /*
 /**
  * Schedules messages to be sent later. The servers send each message once, even if the caller is offline or nodes
  * fail. Until then, only the caller can see it. PersonalChanged.scheduled reports changes.
- *
- * Changes fail with UPGRADE_UNFINISHED while any node runs a version without scheduled messages.
  *
  * @generated from service holdfast.v1.ScheduledService
  */

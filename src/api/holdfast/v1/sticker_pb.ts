@@ -124,7 +124,7 @@ export const RemoveStickerResponseSchema: GenMessage<RemoveStickerResponse> = /*
 /**
  * The caller's saved stickers. A sticker stays saved even if the messages that contain it are deleted. You need only
  * its file ID to download it (FilePlace) or send it (SendMessageRequest.file_ids). PersonalChanged.stickers reports
- * changes. All methods fail with UPGRADE_UNFINISHED while any node runs a version without this service.
+ * changes.
  *
  * @generated from service holdfast.v1.StickerService
  */

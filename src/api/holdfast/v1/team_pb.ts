@@ -443,7 +443,7 @@ export const TeamChangeSchema: GenEnum<TeamChange> = /*@__PURE__*/
 export const TeamService: GenService<{
   /**
    * Creates a team. A team can't have the same name as an account or another team (TEAM_NAME_TAKEN). A workspace can
-   * have up to 200 teams (TEAMS_TOO_MANY). Fails with UPGRADE_UNFINISHED while any node runs a version without teams.
+   * have up to 200 teams (TEAMS_TOO_MANY).
    *
    * @generated from rpc holdfast.v1.TeamService.CreateTeam
    */

@@ -615,9 +615,6 @@ export const ThreadsStaleSchema: GenMessage<ThreadsStale> = /*@__PURE__*/
  * moved. Requests that would change this fail with NOT_A_GROUP. A client that shows these threads also sets
  * `direct_threads` in the same requests and in ListThreads, and reads Message.direct_thread_seq.
  *
- * Changes fail with UPGRADE_UNFINISHED while any node runs a version without threads. In a direct conversation, so
- * does ListAnswers, until the upgrade from 0.4.0 is finished.
- *
  * @generated from service holdfast.v1.ThreadService
  */
 export const ThreadService: GenService<{

@@ -1347,8 +1347,7 @@ export type SetEscalationPolicyRequest = Message<"holdfast.v1.SetEscalationPolic
   policy?: EscalationPolicy | undefined;
 
   /**
-   * The client knows `EscalationStep.next_in`. Without this flag, a request that has no `next_in` can't change saved steps
-   * that have one (ESCALATION_CLIENT_OUTDATED).
+   * Ignored. Without it, version 0.6.0 refuses an edit that removes every `EscalationStep.next_in`.
    *
    * @generated from field: bool knows_next_in = 3;
    */
@@ -2521,9 +2520,8 @@ export const PathReachSchema: GenEnum<PathReach> = /*@__PURE__*/
   enumDesc(file_holdfast_v1_urgent, 11);
 
 /**
- * Manages urgent messages, which are sent with Content.urgent. Every change to a message's Urgent summary is
- * delivered as a change to the message. Changes fail with UPGRADE_UNFINISHED while any node runs a version without
- * this service.
+ * Manages urgent messages, which are sent with Content.urgent. Every change to a message's Urgent summary is delivered
+ * as a change to the message.
  *
  * @generated from service holdfast.v1.UrgentService
  */

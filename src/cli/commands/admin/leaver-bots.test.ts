@@ -26,7 +26,10 @@ const withAll: ManagedBot = {
   credentials: log.map(([, action, bot = '', name = '']) => ({ bot, name, isHook: action === 'bot.hook' })),
 };
 
-async function notesFor(username: string, bots: readonly ManagedBot[] = [withAll]): Promise<readonly string[]> {
+async function notesFor(
+  username: string,
+  bots: readonly ManagedBot[] = [withAll],
+): Promise<readonly string[]> {
   const notes: string[] = [];
   const entries = log.map(
     ([actor, action, subject, before]) => ({ actor, action, subject, before, after: '#ops' }) as AuditEntry,

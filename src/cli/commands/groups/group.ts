@@ -106,10 +106,9 @@ export function addGroupCommands(program: Command): void {
         const creating = options.encrypted
           ? createEncryptedChannel(client, request)
           : client.groups.create({ ...request, ...(previewByDefault && { preview: true }) });
-        const created = await creating
-          .catch((error: unknown) => {
-            throw people.length > 0 ? withQuotesHint(error) : error;
-          });
+        const created = await creating.catch((error: unknown) => {
+          throw people.length > 0 ? withQuotesHint(error) : error;
+        });
         const name = nameOf(created);
         const count = membersText(created.group?.memberCount ?? 1);
         session.output.print(`Created ${printable(name)} with ${count}.`, conversationJson(created));

@@ -64,9 +64,7 @@ function readText(lines: readonly Line[]): Found {
   const listed = rest.flatMap(({ line, text }) =>
     readLine(text, line).map((entry) => withDoubt(entry, line)),
   );
-  const rows = tables.flatMap(({ people }) =>
-    people.map((row) => ({ line: row.line, entry: entryOf(row) })),
-  );
+  const rows = tables.flatMap(({ people }) => people.map((row) => ({ line: row.line, entry: entryOf(row) })));
   // A row without an address doesn't show where its columns belong.
   const ignored = tables.flatMap((table) => (table.columns.address.length > 0 ? table.ignored : []));
   return {
@@ -112,9 +110,10 @@ function readTable(text: string, lines: readonly Line[]): Found | undefined {
   if (!isTitled && address >= 0 && !/^[\p{L} _-]+$/u.test(head.cells[address] ?? '')) return undefined;
   const above = lines.filter((one) => one.line < head.line && one.text.includes('@'));
   if (head.cells.length === 1)
-    return readText(
-      [...above, ...lines.slice(head.line).filter((one) => one.text !== lines[head.line - 1]?.text)],
-    );
+    return readText([
+      ...above,
+      ...lines.slice(head.line).filter((one) => one.text !== lines[head.line - 1]?.text),
+    ]);
   const before = readText(above);
   const passwords = columns.password.map((i) => ({ number: i + 1, title: head.cells[i] ?? '', example: '' }));
   const roles = new Set(people.map(({ role }) => role).filter(isUnknownRole));
@@ -138,9 +137,7 @@ function isUnknownRole(role: string): boolean {
   );
 }
 
-function entryOf(
-  { line, cells, displayName, standing, status, guest, ...row }: PersonRow,
-): Entry {
+function entryOf({ line, cells, displayName, standing, status, guest, ...row }: PersonRow): Entry {
   // Google separates a contact's addresses like this.
   const [cell = ''] = row.address.split(':::');
   const [found] = readLine(cell.slice(0, maxCellLength), line).filter((one) => 'address' in one);

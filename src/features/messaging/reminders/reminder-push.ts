@@ -40,13 +40,8 @@ export class ReminderPush {
 }
 
 function payloadOf(reminder: AnyReminder, origin: Origin, withText: boolean): PushPayload {
-  // Older workers show `sender` as the title.
-  const heading = { id: reminderTag(reminder), seq: reminder.remindTime, sender: 'Reminder' };
-  if ('id' in reminder) {
-    // Workers of 0.4.0 would take the tag for a conversation's id. An empty one makes them open the start page.
-    const nowhere = { conversationId: '', seq: 0 };
-    return { ...heading, textReminder: true, reminder: nowhere, ...(withText && { text: reminder.text }) };
-  }
+  const heading = { id: reminderTag(reminder), seq: reminder.remindTime };
+  if ('id' in reminder) return { ...heading, textReminder: true, ...(withText && { text: reminder.text }) };
   const { conversationId, seq, message } = reminder;
   return {
     ...heading,

@@ -50,11 +50,7 @@ export class EscalationPolicies {
   }
 
   /** Throws MEMBER_NOT_FOUND, TEAM_NOT_FOUND, HOOK_NOT_FOUND or one of `escalationReasons`. */
-  async set(
-    caller: Caller,
-    groupId: string,
-    policy: EscalationPolicy,
-  ): Promise<EscalationPolicy> {
+  async set(caller: Caller, groupId: string, policy: EscalationPolicy): Promise<EscalationPolicy> {
     const { context, accesses, usernames, writers, escalationHooks } = this.dependencies;
     const { store } = context;
     const access = await accesses.requireGroup(caller, groupId);
@@ -123,10 +119,7 @@ export class EscalationPolicies {
     if (name) {
       const rules = await requireSharedRules(store, name);
       const isChoice = policy.shared !== undefined && policy.steps.length === 0;
-      if (
-        !isChoice &&
-        !isUnchanged(policy, await this.view(caller, access, { ...saved, ...rules }))
-      )
+      if (!isChoice && !isUnchanged(policy, await this.view(caller, access, { ...saved, ...rules })))
         throw new ChatError(escalationReasons.ESCALATION_POLICY_SHARED, { about: rules.shared });
       return { saved, shared: rules.shared };
     }
@@ -200,4 +193,3 @@ function isUnchanged(given: EscalationPolicy, shown: EscalationPolicy): boolean 
     isDeepStrictEqual(given.steps.map(normalized), shown.steps.map(normalized))
   );
 }
-

@@ -127,7 +127,12 @@ export const onCallRoutes: Routes<Services> = [
     const { settings, version } = request;
     return {
       calendar: encodeCalendar(
-        await call.chat.onCall.schedules.update(actor, decodeSettings(settings), version, decodeTiming(request)),
+        await call.chat.onCall.schedules.update(
+          actor,
+          decodeSettings(settings),
+          version,
+          decodeTiming(request),
+        ),
       ),
     };
   }),

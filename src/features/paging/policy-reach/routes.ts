@@ -32,11 +32,7 @@ export const policyReachRoutes: Routes<Services> = [
       if (!policy || !(policy.senders in UrgentSenders))
         throw new ChatError(escalationReasons.ESCALATION_POLICY_INVALID);
       call.limits.send(caller, 0);
-      const stored = await call.chat.escalationPolicies.set(
-        caller,
-        conversationId,
-        decodePolicy(policy),
-      );
+      const stored = await call.chat.escalationPolicies.set(caller, conversationId, decodePolicy(policy));
       const reach = await afterCommit(async () => call.chat.policyPreviews.get(caller, conversationId));
       return { policy: encodePolicy(stored), reach: encodePolicyReach(reach) };
     },

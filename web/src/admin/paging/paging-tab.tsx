@@ -44,8 +44,7 @@ export function PagingTab() {
   const isOwner = useStanding()?.role === 'owner';
   const text = useAction();
   if (!status && problem === '') return <PaneLoading />;
-  if (!status)
-    return <Notice look="warn">{problem}</Notice>;
+  if (!status) return <Notice look="warn">{problem}</Notice>;
   const { providers, settings, setups } = status;
   const configured = providers.filter(({ state }) => state !== 'notConfigured');
   const update = async (change: PagingUpdate) => {

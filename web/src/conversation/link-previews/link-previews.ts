@@ -66,8 +66,7 @@ export class LinkPreviews {
       this.keep(key, (await this.calls.get(request, { patience: 0 })) ?? null);
     } catch (error) {
       const refusal = error instanceof ClientError ? error : undefined;
-      if (refusal?.reason === 'LINK_PREVIEWS_OFF')
-        this.isOffered = false;
+      if (refusal?.reason === 'LINK_PREVIEWS_OFF') this.isOffered = false;
       else if (refusal?.worthRepeating || refusal?.retryDelay)
         await this.clock.wait(refusal.retryDelay ?? pause);
       else this.keep(key, null);

@@ -31,8 +31,7 @@ async function readChoices(client: ChatClient, signal: AbortSignal): Promise<rea
   try {
     return await UrgentClient.of(client).listSharedPolicies({ signal });
   } catch (error) {
-    if (error instanceof ClientError && error.reason === 'MEMBERS_ONLY')
-      return [];
+    if (error instanceof ClientError && error.reason === 'MEMBERS_ONLY') return [];
     throw error;
   }
 }

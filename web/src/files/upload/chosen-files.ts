@@ -284,7 +284,7 @@ export class ChosenFiles {
   }
 }
 
-/** Tabs of all versions share the stored files, which have only a name and a content. */
+/** A stored file has only a name and a content. */
 function restored(id: string, content: File): ChosenFile {
   const kind = legacyFileKind(content);
   const voice = kind?.type === 'voice' ? kind : undefined;

@@ -1,5 +1,5 @@
 import { ChatSession } from '../../src/client/chat-session.js';
-import { MemoryOutboxStorage } from '../../src/client/outbox-storage.js';
+import { MemoryOutboxStorage } from '../../src/client/outbox/outbox-storage.js';
 import type { Person } from '../stage/person.js';
 import type { Scenario } from '../stage/stage.js';
 import { repeat } from './swarm.js';

@@ -1,10 +1,5 @@
 import { z } from 'zod';
-import { maxEdits } from '../chat/commits/messages/log-commit-builder.js';
 import { cleanDisplayName, cleanJobTitle, cleanStatus } from '../chat/people/profile-text.js';
-import { isTeamReservation } from '../chat/people/team-reservation.js';
-import { isImported } from '../chat/tables/imported-id.js';
-import { isBot } from '../model/bots.js';
-import { isEncrypted } from '../model/content/encryption.js';
 import { isTimeZone } from '../platform/time/time-zone.js';
 import { blockLines, blocks } from './block-line.js';
 import { changeLines, messageExtras } from './change-line.js';
@@ -23,22 +18,15 @@ import {
   time,
   username,
 } from './line-fields.js';
-import { hasDirectThreads, hasThreads, replyFields, threadLines } from './thread-line.js';
-import { isExtendedPolicy } from '../chat/tables/policy-tables.js';
-import { storedPolicy } from './policy-field.js';
+import { replyFields, threadLines } from './thread-line.js';
 
 export const formatName = 'holdfast-export';
-/**
- * The newest version of the format that this program reads. It writes the oldest version that can represent
- * the data.
- */
+/** The newest version of the format. Each version needs the schema with the same number. */
 export const formatVersion = 9;
-export const formatVersions = [1, 2, 3, 4, 5, 6, 7, 8, formatVersion] as const;
+/** The version that the previous release imports. */
+export const previousFormatVersion = 8;
+const formatVersions = [1, 2, 3, 4, 5, 6, 7, previousFormatVersion, formatVersion] as const;
 export type FormatVersion = (typeof formatVersions)[number];
-
-export function latest(...versions: readonly FormatVersion[]): FormatVersion {
-  return Math.max(1, ...versions) as FormatVersion;
-}
 
 const counts = z.strictObject({
   accounts: count,
@@ -201,8 +189,6 @@ function typesOf(
 
 const entryTypes = ['entry', 'hidden', 'group_entry', 'thread_positions'] as const;
 const coreTypes = typesOf([accountLine, ...otherCoreLines]);
-const blockTypes = typesOf(blockLines);
-const groupTypes = typesOf(groupLines);
 const changeTypes = typesOf(changeLines);
 
 export function isCoreLine(line: Line): line is CoreLine {
@@ -219,46 +205,6 @@ export function isEntryLine(line: Line): line is EntryLine {
 
 export function isChangeLine(line: Line): line is ChangeLine {
   return changeTypes.has(line.type);
-}
-
-/** The oldest version of the format that has this line, without its declared fields. */
-export function versionOfCoreLine(line: CoreLine): FormatVersion {
-  if (line.type === 'account') {
-    if ((line.title ?? line.time_zone ?? line.status_expire_time) !== undefined) return 7;
-    if (isTeamReservation(line)) return 6;
-    if (isBot(line.username)) return 4;
-    const { display_name: name, status, picture, hides, state, silenced, guest } = line;
-    return (name ?? status ?? picture ?? hides ?? state ?? silenced ?? guest) === undefined ? 1 : 3;
-  }
-  const content = line.type === 'message' || line.type === 'group_message' ? line.content : undefined;
-  if (content?.type === 'call' && content.participants) return 7;
-  if (content?.type === 'buttons' && content.buttons.some(({ confirm }) => confirm)) return 7;
-  if (content?.type === 'urgent' && (content.acknowledge_time ?? content.acknowledged_by) !== undefined)
-    return 7;
-  if (line.type === 'group' && line.escalation && isExtendedPolicy(storedPolicy(line.escalation))) return 8;
-  if (line.type === 'group' && line.escalation?.page_again_seconds !== undefined) return 7;
-  if (line.type === 'group' && (line.archive_preview ?? isEncrypted(line.id))) return 7;
-  if (line.type === 'roster_entry') return 7;
-  if ('versions' in line && line.versions > maxEdits) return 7;
-  if (hasDirectThreads(line)) return 7;
-  if (line.type === 'group_message' && line.teams) return 6;
-  if (line.type === 'group' && (line.preview ?? line.read_only ?? line.escalation)) return 6;
-  if (line.type === 'recipients' || line.type === 'acknowledgement') return 6;
-  if ('unread_from' in line && line.unread_from !== undefined) return 6;
-  if (('client_message_id' in line && 'content' in line) || 'option_ids' in line) return 6;
-  if (line.type === 'file' && (line.kind ?? line.reach)) return 6;
-  if ('files' in line && line.files?.some(({ kind }) => kind)) return 6;
-  if ('section' in line && line.section) return 5;
-  if (hasThreads(line)) return 4;
-  if ('client_message_id' in line && isImported({ clientMessageId: line.client_message_id })) return 4;
-  if (line.type === 'group' && (line.retention_days ?? line.picture ?? line.deleted)) return 3;
-  if (line.type === 'file' || line.type === 'content') return 3;
-  if ('marked_unread' in line && line.marked_unread !== undefined) return 3;
-  if (line.type === 'group' && (line.readers_from ?? line.all_readers_from) !== undefined) return 3;
-  if (line.type === 'member' && line.read_before) return 3;
-  if (isChangeLine(line) || Object.keys(messageExtras).some((field) => field in line)) return 3;
-  if (blockTypes.has(line.type) || (line.type === 'head' && line.blocks)) return 3;
-  return groupTypes.has(line.type) || (line.type === 'entry' && line.notifications) ? 2 : 1;
 }
 
 /** Maximum length of a line in bytes. Valid lines are much shorter. */

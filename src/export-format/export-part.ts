@@ -1,21 +1,18 @@
 // The parts of an export that are declared instead of being built into its reader and writer. A feature lists its parts
-// under `exportLines`. Their reads, their order, their validation and the version in the header follow from that.
+// under `exportLines`. Their reads, their order and their validation follow from that.
 import type { z } from 'zod';
 import type { AccountRecord } from '../chat/tables/account-tables.js';
 import type { AnyTable } from '../chat/tables/table.js';
 import type { NewEntry } from '../storage/kv/store.js';
 import type { AccountRows } from './account-rows.js';
-import { formatVersions, latest } from './export-line.js';
-import type { CoreLine, FormatVersion, Line } from './export-line.js';
+import type { CoreLine, Line } from './export-line.js';
 import type { RowReader } from './row-reader.js';
 
 type Part<Value> = {
   /** Orders the parts of one kind, from 1. It is part of the format, so a new part gets a higher one than all others. */
   readonly position: number;
-  /** The first version of the format that has the part. */
-  readonly version: FormatVersion;
-  /** For each version that has extended the part: whether a field or line uses the extension. */
-  readonly laterVersions?: Readonly<Partial<Record<FormatVersion, (value: Value) => boolean>>>;
+  /** Whether a field or line has data that the previous version of the format lacks. Default: never. */
+  needsNewestVersion?(value: Value): boolean;
 };
 
 export type Field<Value = unknown> = Part<Value> & {
@@ -48,8 +45,7 @@ type FieldOfAccount<Value> = Field<Value> & {
     // For a few accounts whose rows cannot be found by their ids.
     | {
         /** By account id. */
-        readAll(reader: RowReader, version: FormatVersion): Promise<ReadonlyMap<string, NoInfer<Value>>>;
-        storedVersion(reader: RowReader): Promise<FormatVersion>;
+        readAll(reader: RowReader): Promise<ReadonlyMap<string, NoInfer<Value>>>;
       }
   );
 
@@ -115,19 +111,6 @@ export function derivedRows(part: Derivation): DerivedRows {
   return { kind: 'derivedRows', ...part };
 }
 
-/** The oldest version of the format that has this field or line. */
-export function versionOfValue<Value>(
-  part: Pick<Part<Value>, 'version' | 'laterVersions'>,
-  value: Value,
-): FormatVersion {
-  return formatVersions.findLast((version) => part.laterVersions?.[version]?.(value)) ?? part.version;
-}
-
-/** The newest version that the part can need. */
-export function lastVersionOf(part: Part<never>): FormatVersion {
-  return formatVersions.findLast((version) => part.laterVersions?.[version]) ?? part.version;
-}
-
 /** The fields that a line has, each with its value. */
 export function fieldsIn<F extends Field>(line: Line, fields: readonly F[]): (readonly [F, unknown])[] {
   return fields.flatMap((field) =>
@@ -135,8 +118,9 @@ export function fieldsIn<F extends Field>(line: Line, fields: readonly F[]): (re
   );
 }
 
-export function versionOfFields(line: Line, fields: readonly Field[]): FormatVersion {
-  return latest(...fieldsIn(line, fields).map(([field, value]) => versionOfValue(field, value)));
+/** Whether one of the line's fields needs the newest version of the format. */
+export function hasNewestField(line: Line, fields: readonly Field[]): boolean {
+  return fieldsIn(line, fields).some(([field, value]) => field.needsNewestVersion?.(value));
 }
 
 /** To extend the schema of a line. */

@@ -60,17 +60,3 @@ export const threadLines = [
 
 const types: ReadonlySet<string> = new Set(threadLines.map((line) => line.shape.type.value));
 const fields = [...Object.keys(replyFields), 'topics', 'answers_read'];
-
-/** Whether a line needs version 7 because of threads. */
-export function hasDirectThreads(line: {
-  readonly type: string;
-  readonly conversation_id?: string;
-}): boolean {
-  return line.conversation_id !== undefined && !isGroupId(line.conversation_id) && hasThreads(line);
-}
-
-/** Whether a line needs version 4 because of threads. */
-export function hasThreads(line: { readonly type: string }): boolean {
-  const isTitled = line.type === 'group_message' && 'title' in line;
-  return types.has(line.type) || isTitled || fields.some((name) => name in line);
-}

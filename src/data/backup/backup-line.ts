@@ -1,9 +1,8 @@
 import { z } from 'zod';
 
 export const backupFormat = 'holdfast-backup';
-/** The first version with the content of files. */
-export const versionWithFiles = 2;
-/** The newest version. In it, the content of a pack may be missing. */
+/** The only version that has no content of files. */
+export const versionWithoutFiles = 1;
 export const backupVersion = 3;
 
 const count = z.int().min(0);
@@ -11,7 +10,7 @@ const count = z.int().min(0);
 /** The first line. */
 export const backupHeader = z.strictObject({
   format: z.literal(backupFormat),
-  /** 2: also has the content of files. */
+  /** 2 is read like 3. */
   version: z.union([z.literal(1), z.literal(2), z.literal(3)]),
   /** Version of the stored data (src/chat/store-access/schema.ts). */
   schema: z.int().min(1),

@@ -15,7 +15,7 @@ import {
   backupLineBytes,
   backupTrailer,
   backupVersion,
-  versionWithFiles,
+  versionWithoutFiles,
 } from './backup-line.js';
 import type { BackupHeader, BackupTrailer } from './backup-line.js';
 import { BackupTally } from './backup-tally.js';
@@ -90,7 +90,7 @@ export async function* readBackup(
       last = entry;
       tally.add(bytes, entry);
       revocable.add(entry, time);
-      const hasContent = header.version >= versionWithFiles && entry.kind.table === tables.piece;
+      const hasContent = header.version !== versionWithoutFiles && entry.kind.table === tables.piece;
       if (hasContent) piece = { entry, size: tables.piece.decode(entry.value).size, blocks: [] };
       else if (entry.kind.table === packTables.pack)
         piece = { entry, size: sizeOf(packTables.pack.decode(entry.value)), blocks: [] };

@@ -1,21 +1,20 @@
 import { isoTime } from '../../chat/context/iso-time.js';
 import type { Time } from '../../chat/context/types.js';
 import { packTables } from '../../chat/packs/pack-tables.js';
-import { partitions } from '../../chat/tables/partitions.js';
 import { tables } from '../../chat/tables/tables.js';
 import { importUnfinished } from '../../chat/store-access/import-state.js';
 import { readSchema } from '../../chat/store-access/schema.js';
 import type { BlobStore, Chunk } from '../../storage/blobs/blob-store.js';
 import type { Moment } from '../../storage/kv/moment.js';
 import { orHistoryLost } from '../store-io/history-lost.js';
-import { MissingContent } from '../store-io/missing-content.js';
+import type { MissingContent } from '../store-io/missing-content.js';
 import { MomentReader, corrupt } from '../store-io/moment-reader.js';
 import { orPackMissing, packBlocks } from '../store-io/pack-content.js';
 import { requireLost } from '../store-io/require-lost.js';
 import type { Wait } from '../store-io/retry.js';
 import { TransferError } from '../store-io/transfer-error.js';
 import { backupParts, kindOf } from './backup-kind.js';
-import { backupFormat, backupVersion, versionWithFiles } from './backup-line.js';
+import { backupFormat, backupVersion, versionWithoutFiles } from './backup-line.js';
 import type { BackupHeader, BackupTrailer } from './backup-line.js';
 import { BackupTally } from './backup-tally.js';
 
@@ -68,15 +67,11 @@ async function write(moment: Moment, options: BackupOptions): Promise<BackupTrai
   const reader = new MomentReader(moment, wait, pageSize);
   const { revision } = await reader.read([]);
   const out = new Output(options.write);
-  // Programs before files can read a backup without any.
-  const hasFiles = !options.withoutFiles && (await reader.page(partitions.file.all(), 1)).entries.length > 0;
-  const withContent = hasFiles ? contents : undefined;
-  const schema = await readSchema(moment);
-  const mayLack = options.missing !== undefined && (await mayLackPacks(reader, schema, options));
+  const withContent = options.withoutFiles ? undefined : contents;
   const header: BackupHeader = {
     format: backupFormat,
-    version: mayLack ? backupVersion : withContent ? versionWithFiles : 1,
-    schema,
+    version: withContent ? backupVersion : versionWithoutFiles,
+    schema: await readSchema(moment),
     program,
     backup_time: isoTime(now()),
     revision,
@@ -92,7 +87,7 @@ async function write(moment: Moment, options: BackupOptions): Promise<BackupTrai
         await out.add(JSON.stringify([base64(key), base64(value)]), { key, value, kind });
         if (kind.table === packTables.pack)
           await out.addPack(
-            await (missing && mayLack
+            await (missing
               ? missing.packBlocks(contents, { key, value }, wait)
               : packBlocks(contents, value, wait)),
           );
@@ -105,21 +100,6 @@ async function write(moment: Moment, options: BackupOptions): Promise<BackupTrai
     }
   }
   return out.seal();
-}
-
-/** Version 0.4.0 should be able to restore data of its own schema. There, only a loss justifies the newer format. */
-async function mayLackPacks(
-  reader: MomentReader,
-  schema: number,
-  { contents, wait, signal }: BackupOptions,
-): Promise<boolean> {
-  if (schema > 6) return true;
-  for await (const { entries } of reader.pages(partitions.conversation.all())) {
-    signal?.throwIfAborted();
-    for (const row of entries.filter(({ key }) => packTables.pack.has(key)))
-      if (!(await new MissingContent().packBlocks(contents, row, wait))) return true;
-  }
-  return false;
 }
 
 /** Collects lines into chunks for the file. */

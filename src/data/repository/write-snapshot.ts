@@ -1,6 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
 import { isoTime } from '../../chat/context/iso-time.js';
-import { partitions } from '../../chat/tables/partitions.js';
 import { tables } from '../../chat/tables/tables.js';
 import { importUnfinished } from '../../chat/store-access/import-state.js';
 import { readRow } from '../../chat/store-access/read-rows.js';
@@ -9,7 +8,7 @@ import { readSchema } from '../../chat/store-access/schema.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
 import { noBlobs } from '../../storage/blobs/no-blobs.js';
 import type { Moment } from '../../storage/kv/moment.js';
-import { backupFormat, versionWithFiles } from '../backup/backup-line.js';
+import { backupFormat, backupVersion } from '../backup/backup-line.js';
 import type { BackupHeader } from '../backup/backup-line.js';
 import { orHistoryLost } from '../store-io/history-lost.js';
 import { MissingContent } from '../store-io/missing-content.js';
@@ -131,10 +130,9 @@ async function writeObjects(
     signal?.throwIfAborted();
   };
   const reader = new MomentReader(moment, wait, pageSize);
-  const hasFiles = (await reader.page(partitions.file.all(), 1)).entries.length > 0;
   const header: BackupHeader = {
     format: backupFormat,
-    version: hasFiles ? versionWithFiles : 1,
+    version: backupVersion,
     schema: await readSchema(reader),
     program,
     backup_time: isoTime(time),

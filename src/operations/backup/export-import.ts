@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Line, Trailer } from '../../export-format/export-line.js';
-import { hasType } from '../../export-format/export-line.js';
+import { hasType, previousFormatVersion } from '../../export-format/export-line.js';
 import { importStore } from '../../data/export/read/import-store.js';
 import type { ImportOutcome } from '../../data/export/read/import-store.js';
 import { checkExport } from '../../data/export/read/read-export.js';
@@ -35,9 +35,6 @@ export type TransferOptions = {
   /** Called if a backup or an export reads a node that has no majority. */
   readonly onBehind?: (behind: Behind) => void;
 };
-
-/** The schema that a store needs for each version of the format. */
-const schemas = { 1: 1, 2: 2, 3: 3, 4: 4, 5: 5, 6: 6, 7: 7, 8: 8, 9: 9 } as const;
 
 export const wait = async (milliseconds: number) => {
   await delay(milliseconds);
@@ -79,7 +76,7 @@ export async function importData(
   options.onChecked();
   const store = await openStore(config);
   try {
-    const schema = schemas[checked.version];
+    const schema = Math.max(checked.version, previousFormatVersion);
     const prepare = async () => awaitSchema(store, { alone: !config.cluster, schema, signal });
     const random = (count: number) => randomBytes(count);
     const settings = { open, checked, random, wait, prepare, signal };

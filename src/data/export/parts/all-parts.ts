@@ -1,15 +1,9 @@
 import { z } from 'zod';
 import { features } from '../../../features/features.js';
-import {
-  accountLine,
-  isCoreLine,
-  latest,
-  otherCoreLines,
-  versionOfCoreLine,
-} from '../../../export-format/export-line.js';
-import type { FormatVersion, Line } from '../../../export-format/export-line.js';
+import { accountLine, isCoreLine, otherCoreLines } from '../../../export-format/export-line.js';
+import type { Line } from '../../../export-format/export-line.js';
 import type { AccountLines, ExportPart, Section } from '../../../export-format/export-part.js';
-import { shapeOf, versionOfFields, versionOfValue } from '../../../export-format/export-part.js';
+import { hasNewestField, shapeOf } from '../../../export-format/export-part.js';
 import { factorsField } from './factors-field.js';
 import { blockedLines, keywordsField, layoutField } from './personal-parts.js';
 import { holdsField, serviceSection } from './service-section.js';
@@ -50,9 +44,8 @@ export function partOf({ type }: Line): AccountLines | Section {
   return part;
 }
 
-/** The oldest version of the format that has this line. */
-export function versionOf(line: Line): FormatVersion {
-  if (!isCoreLine(line)) return versionOfValue(partOf(line), line);
-  const version = versionOfCoreLine(line);
-  return line.type === 'account' ? latest(version, versionOfFields(line, accountFields)) : version;
+/** Whether the line has data that the previous version of the format lacks. */
+export function needsNewestVersion(line: Line): boolean {
+  if (!isCoreLine(line)) return partOf(line).needsNewestVersion?.(line) ?? false;
+  return line.type === 'account' && hasNewestField(line, accountFields);
 }

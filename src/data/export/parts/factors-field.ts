@@ -35,7 +35,6 @@ const factors = z.strictObject({
 export const factorsField = accountField({
   name: 'second_factor',
   position: 40,
-  version: 3,
   schema: factors,
   tables: [tables.factors],
   toField(rows) {

@@ -9,8 +9,6 @@ import { id, time } from '../../../export-format/line-fields.js';
 export const layoutField = accountField({
   name: 'layout',
   position: 60,
-  version: 6,
-  laterVersions: { 7: (layout) => layout === 'standard' },
   schema: z.enum(layoutNames),
   tables: [tables.preferences],
   toField(rows) {
@@ -24,7 +22,6 @@ export const layoutField = accountField({
 export const keywordsField = accountField({
   name: 'keywords',
   position: 70,
-  version: 6,
   schema: z.array(z.string().refine(isKeyword)).max(maxKeywords),
   tables: [tables.keywords],
   toField: (rows) => rows.one(tables.keywords)?.words.slice(),
@@ -33,7 +30,6 @@ export const keywordsField = accountField({
 
 export const blockedLines = accountLines({
   position: 10,
-  version: 3,
   schemas: [
     z.strictObject({
       type: z.literal('blocked'),

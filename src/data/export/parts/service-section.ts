@@ -5,15 +5,13 @@ import { LegalHoldList } from '../../../chat/service/legal-hold-list.js';
 import { defaultSettings } from '../../../chat/service/service-settings.js';
 import { read } from '../../../chat/store-access/read-rows.js';
 import { conversationId, count, id, time, username } from '../../../export-format/line-fields.js';
-import { formatVersions } from '../../../export-format/export-line.js';
-import type { Line } from '../../../export-format/export-line.js';
 import type { Section, ServiceField } from '../../../export-format/export-part.js';
 import {
   fieldsIn,
   section,
   serviceField,
   shapeOf,
-  versionOfFields,
+  hasNewestField,
 } from '../../../export-format/export-part.js';
 import type { RowReader } from '../../../export-format/row-reader.js';
 import type { NewEntry } from '../../../storage/kv/store.js';
@@ -36,13 +34,9 @@ type ServiceLine = z.infer<typeof serviceLine>;
 
 /** One line with the service's owners and administrators, its settings and these fields, if there is any of this. */
 export function serviceSection(fields: readonly ServiceField[]): Section {
-  const later = formatVersions.filter((version) => version > 3);
   return section({
     position: Number.POSITIVE_INFINITY,
-    version: 3,
-    laterVersions: Object.fromEntries(
-      later.map((version) => [version, (line: Line) => versionOfFields(line, fields) === version]),
-    ),
+    needsNewestVersion: (line) => hasNewestField(line, fields),
     title: 'the workspace settings',
     schemas: [serviceLine.extend(shapeOf(fields)) as typeof serviceLine],
     read: (reader) => readServiceLine(reader, fields),
@@ -107,7 +101,6 @@ function serviceRows({ staff, second_factor: secondFactor, ...line }: ServiceLin
 export const holdsField = serviceField({
   name: 'holds',
   position: 30,
-  version: 3,
   schema: z
     .array(z.strictObject({ id: conversationId, name: z.string().max(200), time }))
     .min(1)

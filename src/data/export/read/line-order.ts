@@ -1,7 +1,7 @@
 import type { CoreLine, FormatVersion, Line, LineOf } from '../../../export-format/export-line.js';
-import { hasType, isCoreLine, isEntryLine } from '../../../export-format/export-line.js';
+import { formatVersion, hasType, isCoreLine, isEntryLine } from '../../../export-format/export-line.js';
 import type { Section } from '../../../export-format/export-part.js';
-import { partOf, versionOf } from '../parts/all-parts.js';
+import { needsNewestVersion, partOf } from '../parts/all-parts.js';
 import { AccountOrder } from './account-order.js';
 import { ConversationOrder } from './conversation-order.js';
 import { GroupOrder } from './group-order.js';
@@ -30,7 +30,8 @@ export class LineOrder {
       return undefined;
     }
     if (!this.version) return 'is not a header';
-    if (versionOf(line) > this.version) return 'has an invalid format';
+    // Its rows must not reach a store whose upgrade is held.
+    if (this.version < formatVersion && needsNewestVersion(line)) return 'has an invalid format';
     if (isCoreLine(line)) return this.acceptCoreLine(line);
     const part = partOf(line);
     if (part.kind === 'section') return this.acceptSection(part, line);

@@ -4,8 +4,8 @@ import type { AnyRow, AnyTable, RowRange } from '../../../chat/tables/table.js';
 import type { KeyPart } from '../../../storage/kv/key-codec.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
 import { AccountRows } from '../../../export-format/account-rows.js';
-import type { FormatVersion, Line } from '../../../export-format/export-line.js';
-import type { AccountField, AccountLines } from '../../../export-format/export-part.js';
+import type { Line } from '../../../export-format/export-line.js';
+import type { AccountField } from '../../../export-format/export-part.js';
 import { accountFields, accountLineParts } from '../parts/all-parts.js';
 
 /** Rows of each table that are read for many accounts at once. Few, because a row can have 16 KiB of text. */
@@ -17,32 +17,27 @@ type AnyRange = RowRange<KeyPart[], unknown>;
 export class AccountParts {
   private constructor(
     private readonly reader: MomentReader,
-    private readonly fields: readonly AccountField[],
-    private readonly lineParts: readonly AccountLines[],
     /** The values of the fields that have no tables, by account id. */
     private readonly known: ReadonlyMap<AccountField, ReadonlyMap<string, unknown>>,
   ) {}
 
-  /** Parts of later versions are not read: the store has nothing for them. */
-  static async open(reader: MomentReader, version: FormatVersion): Promise<AccountParts> {
-    const fields = accountFields.filter((field) => field.version <= version);
-    const lineParts = accountLineParts.filter((part) => part.version <= version);
+  static async open(reader: MomentReader): Promise<AccountParts> {
     const known = new Map<AccountField, ReadonlyMap<string, unknown>>();
-    for (const field of fields)
-      if ('readAll' in field) known.set(field, await field.readAll(reader, version));
-    return new AccountParts(reader, fields, lineParts, known);
+    for (const field of accountFields)
+      if ('readAll' in field) known.set(field, await field.readAll(reader));
+    return new AccountParts(reader, known);
   }
 
   /** What to read for `convert`. */
   ranges({ id, username, state }: AccountRecord): readonly AnyRange[] {
     const first = (some: readonly AnyTable[], owner: string): AnyRange[] =>
       some.map((table) => table.startingWith(owner).first(firstRows));
-    const ofFields = this.fields.flatMap((field) => {
+    const ofFields = accountFields.flatMap((field) => {
       if ('readAll' in field) return [];
       if (!field.ofReservedName) return first(field.tables, id);
       return state === 'reserved' ? first(field.tables, foldUsername(username)) : [];
     });
-    return [...ofFields, ...this.lineParts.flatMap((part) => first(part.tables, id))];
+    return [...ofFields, ...accountLineParts.flatMap((part) => first(part.tables, id))];
   }
 
   /** `firstPages`: the results for `ranges`. */
@@ -52,13 +47,13 @@ export class AccountParts {
   ): Promise<{ readonly fields: object; readonly lines: readonly Line[] }> {
     const rows = await this.allRows(account, firstPages);
     const fields: Record<string, unknown> = {};
-    for (const field of this.fields) {
+    for (const field of accountFields) {
       const value = this.valueOf(field, account, rows);
       if (value !== undefined) fields[field.name] = value;
     }
     return {
       fields,
-      lines: this.lineParts.flatMap((part) => part.toLines(new AccountRows(account.id, part.tables, rows))),
+      lines: accountLineParts.flatMap((part) => part.toLines(new AccountRows(account.id, part.tables, rows))),
     };
   }
 

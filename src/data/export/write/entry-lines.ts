@@ -3,7 +3,7 @@ import { isoTime } from '../../../chat/context/iso-time.js';
 import type { RowOf } from '../../../chat/tables/table.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
-import type { EntryLine, FormatVersion, LineOf } from '../../../export-format/export-line.js';
+import type { EntryLine, LineOf } from '../../../export-format/export-line.js';
 import { exportPositions } from './export-threads.js';
 
 /** Maximum number of messages per `hidden` line. */
@@ -19,11 +19,10 @@ export async function* directLines(
   accountId: string,
   entries: readonly EntryRow[] | undefined,
   hidden: readonly HiddenRow[] | undefined,
-  version: FormatVersion,
 ): AsyncGenerator<EntryLine> {
   for await (const row of reader.rows(tables.entry.range(accountId), entries)) {
     yield entryLine(row);
-    if (version >= 7) yield* exportPositions(reader, ...row.parts);
+    yield* exportPositions(reader, ...row.parts);
   }
   for await (const line of hiddenLines(reader.rows(tables.hidden.range(accountId), hidden)))
     if (!isGroupId(line.conversation_id)) yield line;
@@ -34,18 +33,17 @@ export async function* groupEntryLines(
   reader: MomentReader,
   accountId: string,
   entries: readonly GroupEntryRow[] | undefined,
-  version: FormatVersion,
 ): AsyncGenerator<EntryLine> {
   for await (const row of reader.rows(tables.groupEntry.range(accountId), entries)) {
     const line = groupEntryLine(row);
     yield line;
     if (line.last_hidden > 0)
       yield* hiddenLines(reader.rows(tables.hidden.range(accountId, line.conversation_id)));
-    if (version >= 4) yield* exportPositions(reader, accountId, line.conversation_id);
+    yield* exportPositions(reader, accountId, line.conversation_id);
   }
 }
 
-export function entryLine({ parts: [accountId, id], record }: EntryRow): LineOf<'entry'> {
+function entryLine({ parts: [accountId, id], record }: EntryRow): LineOf<'entry'> {
   return {
     type: 'entry',
     account_id: accountId,
@@ -57,7 +55,7 @@ export function entryLine({ parts: [accountId, id], record }: EntryRow): LineOf<
   };
 }
 
-export function groupEntryLine({ parts: [accountId, id], record }: GroupEntryRow): LineOf<'group_entry'> {
+function groupEntryLine({ parts: [accountId, id], record }: GroupEntryRow): LineOf<'group_entry'> {
   return {
     type: 'group_entry',
     account_id: accountId,

@@ -4,7 +4,7 @@ import { read } from '../../../chat/store-access/read-rows.js';
 import type { AccountRecord } from '../../../chat/tables/account-tables.js';
 import { corrupt } from '../../store-io/moment-reader.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
-import type { FormatVersion, Line, LineOf } from '../../../export-format/export-line.js';
+import type { Line, LineOf } from '../../../export-format/export-line.js';
 import { AccountParts } from './account-parts.js';
 import { directLines, groupEntryLines } from './entry-lines.js';
 
@@ -12,9 +12,9 @@ import { directLines, groupEntryLines } from './entry-lines.js';
 const together = 45;
 
 /** Exports all accounts with their user partitions, in the order of their folded names. */
-export async function* exportAccounts(reader: MomentReader, version: FormatVersion): AsyncGenerator<Line> {
+export async function* exportAccounts(reader: MomentReader): AsyncGenerator<Line> {
   const limit = reader.pageSize;
-  const parts = await AccountParts.open(reader, version);
+  const parts = await AccountParts.open(reader);
   for await (const { entries } of reader.pages(tables.account.range(), Math.min(together, limit))) {
     const accounts = entries.map(({ value }) => tables.account.decode(value));
     const queriesOf = (account: AccountRecord) =>
@@ -35,15 +35,14 @@ export async function* exportAccounts(reader: MomentReader, version: FormatVersi
         throw corrupt(`the account ${username} has no profile`);
       const { fields, lines } = await parts.convert(account, ofParts);
       yield { ...describeAccount(account, deleting), ...(!deleting && fields) };
-      yield* directLines(reader, id, direct, hidden, version);
-      // Version 1 has no groups. If there are none, these are entries of deleted groups.
-      if (version > 1) yield* groupEntryLines(reader, id, groups, version);
+      yield* directLines(reader, id, direct, hidden);
+      yield* groupEntryLines(reader, id, groups);
       yield* lines;
     }
   }
 }
 
-export function describeAccount(account: AccountRecord, deleting: boolean): LineOf<'account'> {
+function describeAccount(account: AccountRecord, deleting: boolean): LineOf<'account'> {
   const { id, username, createTime, passwordHash, state, displayName, status, silenced, role, picture } =
     account;
   const line = {

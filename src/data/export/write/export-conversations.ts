@@ -9,7 +9,7 @@ import type { Entry } from '../../../storage/kv/store.js';
 import { corrupt } from '../../store-io/moment-reader.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
 import { blocksIn } from '../../../export-format/block-line.js';
-import type { CoreLine, FormatVersion } from '../../../export-format/export-line.js';
+import type { CoreLine } from '../../../export-format/export-line.js';
 import { exportChanges, exportHeld, extrasOf } from './export-changes.js';
 import { exportGroup } from './export-group.js';
 import { deletionLines, messagesIn } from './export-log.js';
@@ -21,7 +21,6 @@ import { exportThreads, placeOf } from './export-threads.js';
  */
 export async function* exportConversations(
   reader: MomentReader,
-  version: FormatVersion,
   ending: ReadonlySet<string>,
   holds: LegalHoldList,
 ): AsyncGenerator<CoreLine> {
@@ -35,9 +34,8 @@ export async function* exportConversations(
     for (const [id, own] of found) {
       // The last conversation may have more entries than this page contains.
       const source = full && id === last ? reader : reader.of({ entries: own, revision });
-      if (!isGroupId(id)) yield* exportConversation(source, id, holds);
-      // In version 1, all groups are deleted ones, and their accounts are gone as well.
-      else if (version > 1) yield* exportGroup(source, id, ending.has(id), holds);
+      if (isGroupId(id)) yield* exportGroup(source, id, ending.has(id), holds);
+      else yield* exportConversation(source, id, holds);
     }
     start = partitions.conversation.of(last).end;
   }

@@ -76,7 +76,7 @@ export async function* exportGroup(
   };
 }
 
-export function groupLine(
+function groupLine(
   { parts: [id], record: group }: RowOf<typeof tables.group>,
   lastNumber: number,
 ): LineOf<'group'> {

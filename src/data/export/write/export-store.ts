@@ -7,6 +7,7 @@ import { tables } from '../../../chat/tables/tables.js';
 import { LegalHoldList } from '../../../chat/service/legal-hold-list.js';
 import { importUnfinished } from '../../../chat/store-access/import-state.js';
 import { readRow } from '../../../chat/store-access/read-rows.js';
+import { newestSchema, readSchema } from '../../../chat/store-access/schema.js';
 import type { BlobStore } from '../../../storage/blobs/blob-store.js';
 import { noBlobs } from '../../../storage/blobs/no-blobs.js';
 import type { Moment } from '../../../storage/kv/moment.js';
@@ -15,13 +16,12 @@ import { MomentReader } from '../../store-io/moment-reader.js';
 import { orPackMissing } from '../../store-io/pack-content.js';
 import type { Wait } from '../../store-io/retry.js';
 import { TransferError } from '../../store-io/transfer-error.js';
-import { formatName } from '../../../export-format/export-line.js';
+import { formatName, formatVersion, previousFormatVersion } from '../../../export-format/export-line.js';
 import type { Line } from '../../../export-format/export-line.js';
 import { sections } from '../parts/all-parts.js';
 import { exportAccounts } from './export-accounts.js';
 import { exportConversations } from './export-conversations.js';
 import { exportFiles } from './export-files.js';
-import { versionFor } from './export-version.js';
 
 /** Number of entries per read. 500 messages have at most 8 MB. */
 const pageSize = 500;
@@ -53,12 +53,13 @@ export async function* exportStore(
   }
   try {
     const ending = await endingGroups(reader);
-    const version = await versionFor(reader);
+    // During a hold, the previous release must be able to import the file.
+    const version = (await readSchema(reader)) < newestSchema ? previousFormatVersion : formatVersion;
     yield { type: 'header', format: formatName, version, export_time: isoTime(options.now()) };
-    yield* exportAccounts(reader, version);
-    yield* exportConversations(reader, version, ending, await LegalHoldList.read(reader));
-    if (version >= 3) yield* exportFiles(reader, options.contents);
-    for (const section of sections) if (section.version <= version) yield* section.read(reader);
+    yield* exportAccounts(reader);
+    yield* exportConversations(reader, ending, await LegalHoldList.read(reader));
+    yield* exportFiles(reader, options.contents);
+    for (const section of sections) yield* section.read(reader);
   } catch (cause) {
     throw orPackMissing(orHistoryLost(cause));
   }

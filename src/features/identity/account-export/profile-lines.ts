@@ -43,7 +43,6 @@ export async function profileLines(
     {
       type: 'header',
       format: 'holdfast-account',
-      version: 1,
       time: isoTime(now()),
       for: caller ? 'account' : 'administrator',
     },

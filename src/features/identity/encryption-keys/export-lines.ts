@@ -10,7 +10,6 @@ import { keyNamePattern } from './validation.js';
 
 const { identity, dehydrated, replaced, accountInbox, accountItem, backupKey, signature } = encryptionTables;
 
-const version = 7;
 const name = z.string().regex(keyNamePattern);
 const hash = z.string().regex(/^[\w-]{43}$/);
 const encryptedId = groupId.refine(isEncrypted);
@@ -18,7 +17,6 @@ const encryptedId = groupId.refine(isEncrypted);
 const identityLines = accountLinesOfTable({
   table: identity,
   position: 70,
-  version,
   noun: 'an encryption identity',
   schema: z.strictObject({
     type: z.literal('encryption_identity'),
@@ -42,7 +40,6 @@ const identityLines = accountLinesOfTable({
 const dehydratedLines = accountLinesOfTable({
   table: dehydrated,
   position: 71,
-  version,
   noun: 'a dehydrated device',
   schema: z.strictObject({
     type: z.literal('dehydrated_device'),
@@ -70,7 +67,6 @@ const dehydratedLines = accountLinesOfTable({
 const inboxLines = accountLinesOfTable({
   table: accountInbox,
   position: 72,
-  version,
   noun: 'a key inbox',
   schema: z.strictObject({
     type: z.literal('key_inbox'),
@@ -91,7 +87,6 @@ const inboxLines = accountLinesOfTable({
 const itemLines = accountLinesOfTable({
   table: accountItem,
   position: 73,
-  version,
   noun: 'an inbox item',
   schema: z.strictObject({
     type: z.literal('key_inbox_item'),
@@ -117,7 +112,6 @@ const itemLines = accountLinesOfTable({
 const backupKeyLines = accountLinesOfTable({
   table: backupKey,
   position: 74,
-  version,
   noun: 'a backed-up key',
   schema: z.strictObject({
     type: z.literal('backup_key'),
@@ -143,7 +137,6 @@ const backupKeyLines = accountLinesOfTable({
 const signatureLines = accountLinesOfTable({
   table: signature,
   position: 75,
-  version,
   noun: 'a signature',
   schema: z.strictObject({
     type: z.literal('identity_signature'),
@@ -158,7 +151,6 @@ const signatureLines = accountLinesOfTable({
 const replacedLines = accountLinesOfTable({
   table: replaced,
   position: 76,
-  version,
   noun: 'a replaced identity',
   schema: z.strictObject({
     type: z.literal('replaced_identity'),

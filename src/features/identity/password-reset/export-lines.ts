@@ -9,7 +9,6 @@ const { setting } = passwordResetTables;
 export const passwordResetField = serviceField({
   name: 'password_reset',
   position: 320,
-  version: 7,
   schema: z.strictObject({ enabled: z.boolean() }),
   async read(reader) {
     const record = (await readRow(reader, setting.at()))?.record;

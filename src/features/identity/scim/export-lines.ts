@@ -28,7 +28,6 @@ const attributes = z
 export const scimUserField = accountField({
   name: 'scim',
   position: 260,
-  version: 7,
   schema: z.strictObject({
     user: z.strictObject({ attributes, create_time: time, update_time: time }).optional(),
     disable_time: time.optional(),
@@ -66,7 +65,6 @@ export const scimUserField = accountField({
 
 export const scimGroupLines = section({
   position: 90,
-  version: 7,
   title: 'the SCIM groups',
   schemas: [
     z.strictObject({

@@ -12,7 +12,6 @@ export const signInsField = accountField({
   name: 'sign_ins',
   position: 30,
   importPosition: 75,
-  version: 3,
   schema: z
     .array(z.strictObject({ provider: text, issuer: text, subject: text, label: text, create_time: time }))
     .min(1),
@@ -44,7 +43,6 @@ export const signInsField = accountField({
 export const breakGlassField = accountField({
   name: 'break_glass',
   position: 90,
-  version: 6,
   schema: z.strictObject({
     named: z.boolean(),
     tested_passkey: z.string().regex(/^[\w-]{0,1400}$/),
@@ -70,7 +68,6 @@ export const breakGlassField = accountField({
 export const suspensionField = accountField({
   name: 'suspension',
   position: 100,
-  version: 6,
   schema: z.strictObject({
     provider: text,
     cause: z.enum(['token_refused', 'logout', 'not_admitted']),

@@ -69,44 +69,14 @@ type BotField = z.infer<typeof botSchema>;
 export const botField = accountField({
   name: 'bot',
   position: 50,
-  version: 4,
-  laterVersions: { 6: needsVersion6, 7: needsVersion7 },
   schema: botSchema,
-  // The last use alone is no reason for a newer version of the format.
-  readAll: async (reader, version) => readBots(reader, { withUse: version >= 6 }),
-  async storedVersion(reader) {
-    const bots = await readBots(reader, { withUse: false });
-    if ([...bots.values()].some(needsVersion7)) return 7;
-    if ([...bots.values()].some(needsVersion6)) return 6;
-    // Older programs would show a bot's direct conversations to all its tokens.
-    const entries = await read(
-      reader,
-      [...bots.keys()].map((id) => tables.entry.range(id).first(1)),
-    );
-    // Version 4 follows from the name of the bot's account.
-    return entries.flat().length > 0 ? 6 : 1;
-  },
+  readAll: readBots,
   toRows: botRows,
 });
-
-function needsVersion7(bot: BotField): boolean {
-  return bot.tokens.some(({ urgent }) => urgent !== undefined);
-}
-
-function needsVersion6(bot: BotField): boolean {
-  return (
-    [bot, ...bot.tokens, ...bot.hooks].some((one) => one.maker_id !== undefined) ||
-    (bot.use_time ?? bot.available ?? bot.other_group_ids ?? bot.commands ?? bot.shared_commands) !==
-      undefined ||
-    bot.tokens.some((token) => token.reach !== undefined || token.urgent_alerts) ||
-    bot.hooks.some(({ events }) => events.includes('buttons') || events.includes('escalations'))
-  );
-}
 
 /** By account id. */
 async function readBots(
   reader: RowReader,
-  { withUse }: { readonly withUse: boolean },
 ): Promise<ReadonlyMap<string, BotField>> {
   const rows = await readRows(reader, tables.bot.range());
   const elsewhere = rows.filter(({ record }) => record.external);
@@ -116,7 +86,7 @@ async function readBots(
     const others = elsewhere
       .filter(({ record }) => record.accountId === accountId)
       .map(({ parts: [id] }) => id);
-    bots.set(accountId, await readBot(reader, home, others, withUse));
+    bots.set(accountId, await readBot(reader, home, others));
   }
   return bots;
 }
@@ -125,7 +95,6 @@ async function readBot(
   reader: RowReader,
   home: RowOf<typeof tables.bot>,
   otherGroupIds: string[],
-  withUse: boolean,
 ): Promise<BotField> {
   const [groupId] = home.parts;
   const { accountId, resolves, available } = home.record;
@@ -148,7 +117,7 @@ async function readBot(
     resolves,
     ...(available && { available }),
     ...makerOf(accountId),
-    ...(withUse && use && { use_time: isoTime(use.record.time) }),
+    ...(use && { use_time: isoTime(use.record.time) }),
     ...(otherGroupIds.length > 0 && { other_group_ids: otherGroupIds }),
     ...(lists && { commands: [...lists.record.commands], shared_commands: [...lists.record.sharedCommands] }),
     tokens: tokensIn(sessions).map(({ createTime, urgentAlerts, ...token }) => ({

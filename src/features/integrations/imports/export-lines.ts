@@ -7,7 +7,6 @@ import { sectionOfTable } from '../../../export-format/table-lines.js';
 export const importedPersonLines = sectionOfTable({
   table: importTables.person,
   position: 20,
-  version: 4,
   title: 'the people of other chats',
   noun: 'a person',
   schema: z.strictObject({
@@ -33,7 +32,6 @@ export const importedPersonLines = sectionOfTable({
 export const mergedChannelLines = sectionOfTable({
   table: importTables.merge,
   position: 21,
-  version: 7,
   title: 'the merged channels of other chats',
   noun: 'a merged channel',
   schema: z.strictObject({

@@ -51,10 +51,8 @@ type Exported = z.infer<typeof schema>;
 export const integrationsField = accountField({
   name: 'integrations',
   position: 51,
-  version: 8,
   schema: z.array(schema.refine(isValid, "has rules or JSON fields that aren't valid")),
   readAll,
-  storedVersion: async (reader) => ((await readAll(reader)).size > 0 ? 8 : 1),
   toRows: (all, account) => all.map((one) => integration.at(account.id, one.token_id).with(recordOf(one))),
 });
 

@@ -31,7 +31,6 @@ const draftLine = z.strictObject({
 /** `personal` if the account has or had drafts or saved messages, then a `draft` for each, ordered by conversation. */
 export const personalLines = accountLines({
   position: 20,
-  version: 3,
   schemas: [personalLine, draftLine],
   tables: [draftTables.head, draftTables.draft, ...savedFieldTables],
   toLines(rows): z.infer<typeof personalLine | typeof draftLine>[] {

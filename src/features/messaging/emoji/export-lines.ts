@@ -7,7 +7,6 @@ import { sectionOfTable } from '../../../export-format/table-lines.js';
 export const emojiLines = sectionOfTable({
   table: emojiTables.emoji,
   position: 10,
-  version: 6,
   title: 'the emoji',
   noun: 'an emoji',
   schema: z.strictObject({

@@ -30,7 +30,6 @@ const folders = z
 export const foldersField = accountField({
   name: 'folders',
   position: 110,
-  version: 6,
   schema: folders,
   tables: [folderTables.folder, folderTables.entry],
   toField(rows) {

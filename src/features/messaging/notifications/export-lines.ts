@@ -43,8 +43,7 @@ const quietSchema = z.strictObject({
 export const quietField = accountField({
   name: 'quiet',
   position: 20,
-  version: 3,
-  laterVersions: { 6: ({ urgent }) => urgent === true, 9: ({ escalations }) => escalations === false },
+  needsNewestVersion: ({ escalations }) => escalations === false,
   schema: quietSchema,
   tables: [quietTables.quiet],
   toField(rows) {
@@ -79,8 +78,6 @@ export const quietField = accountField({
 export const mailField = accountField({
   name: 'mail',
   position: 10,
-  version: 3,
-  laterVersions: { 7: ({ unproven }) => unproven === true },
   schema: z.strictObject({
     address: z.string().refine((text) => mailAddress(text) === text),
     with_text: z.boolean(),

@@ -9,7 +9,6 @@ import { reminderTables } from './tables.js';
 export const reminderLines = accountLinesOfTable({
   table: reminderTables.reminder,
   position: 50,
-  version: 6,
   noun: 'a reminder',
   // Only because 0.4.0 accepts reminders before an account's other lines.
   anywhere: true,
@@ -39,7 +38,6 @@ export const reminderLines = accountLinesOfTable({
 export const textReminderLines = accountLinesOfTable({
   table: reminderTables.textReminder,
   position: 60,
-  version: 7,
   noun: 'a text reminder',
   schema: z.strictObject({
     type: z.literal('text_reminder'),

@@ -3,7 +3,7 @@ import { isGroupId } from '../../../chat/context/ids.js';
 import { isoTime } from '../../../chat/context/iso-time.js';
 import { accountLines } from '../../../export-format/export-part.js';
 import { scheduledTables, timerOf } from './tables.js';
-import { isExtendedId, isScheduledId } from './scheduled-id.js';
+import { isScheduledId } from './scheduled-id.js';
 import { conversationId, count, id, seq, text, time } from '../../../export-format/line-fields.js';
 
 const scheduledLine = z.strictObject({
@@ -29,11 +29,6 @@ const scheduledLine = z.strictObject({
 /** Messages that are to be sent later, ordered by `id`. */
 export const scheduledLines = accountLines({
   position: 30,
-  version: 5,
-  laterVersions: {
-    6: (line) => isExtendedId(line.id),
-    7: (line) => line.thread > 0 && !isGroupId(line.conversation_id),
-  },
   schemas: [scheduledLine],
   tables: [scheduledTables.message],
   toLines: (rows) =>

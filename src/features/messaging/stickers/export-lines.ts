@@ -16,7 +16,6 @@ const stickerLine = z.strictObject({
 /** `stickers`, then a `sticker` for each, ordered by the file's id. */
 export const stickerLines = accountLines({
   position: 40,
-  version: 6,
   schemas: [headLine, stickerLine],
   tables: [stickerTables.head, stickerTables.sticker],
   toLines(rows): z.infer<typeof headLine | typeof stickerLine>[] {

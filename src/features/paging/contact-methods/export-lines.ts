@@ -21,7 +21,6 @@ const method = z
 export const contactsField = accountField({
   name: 'contacts',
   position: 210,
-  version: 7,
   schema: z.strictObject({
     with_text: z.boolean(),
     language: z.enum(['en', 'de']),
@@ -57,7 +56,6 @@ const limit = (most: number) => count.min(1).max(most);
 export const pagingField = serviceField({
   name: 'paging',
   position: 210,
-  version: 7,
   schema: z.strictObject({
     with_text: z.boolean(),
     sms_burst: limit(maxPagingLimits.smsBurst),

@@ -40,8 +40,6 @@ type DrillLine = z.infer<(typeof schemas)[number]>;
 
 export const drillLines = section({
   position: 30,
-  version: 6,
-  laterVersions: { 7: (line) => line.type !== 'drill_result' && line.email === true },
   title: 'the drills',
   schemas,
   read: readDrillLines,

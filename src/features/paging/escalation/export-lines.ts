@@ -24,7 +24,6 @@ const step = z.strictObject({
 export const sharedPolicyLines = sectionOfTable({
   table: tables.sharedPolicy,
   position: 69,
-  version: 8,
   title: 'the shared escalation policies',
   noun: 'a shared policy',
   schema: z

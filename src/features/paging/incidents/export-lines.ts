@@ -43,7 +43,6 @@ type IncidentLine = z.infer<typeof schema>;
 /** The severity, the status and the lead follow from the changes, so an import can't make them disagree. */
 export const incidentLines = section({
   position: 100,
-  version: 8,
   title: 'the incidents',
   schemas: [schema],
   read: readLines,

@@ -54,8 +54,6 @@ type MonitorLine = z.infer<(typeof schemas)[number]>;
 
 export const monitorLines = section({
   position: 60,
-  version: 7,
-  laterVersions: { 8: (line) => line.type === 'heartbeat_monitor' && line.cron !== undefined },
   title: 'the monitors',
   schemas,
   read: readLines,

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { isoTime } from '../../../chat/context/iso-time.js';
 import { isTeamName } from '../../../chat/people/team-lookup.js';
 import { foldUsername } from '../../../chat/people/username.js';
-import { isExtendedSchedule, teamOfEntry } from '../../../chat/tables/schedule-tables.js';
+import { teamOfEntry } from '../../../chat/tables/schedule-tables.js';
 import type { Roster, ScheduleRecord, StoredLayer } from '../../../chat/tables/schedule-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { accountField } from '../../../export-format/export-part.js';
@@ -79,11 +79,9 @@ function toSchedule({ planned, ...line }: z.infer<typeof scheduleLine>): Schedul
 export const scheduleLines = sectionOfTable({
   table: tables.schedule,
   position: 70,
-  version: 7,
   title: 'the on-call schedules',
   noun: 'a schedule',
   schema: scheduleLine,
-  laterVersions: { 8: (line) => isExtendedSchedule(toSchedule(line)) },
   toLine: ({ record: { planned, ...record } }) => ({
     name: record.name,
     time_zone: record.timeZone,
@@ -105,7 +103,6 @@ export const scheduleLines = sectionOfTable({
 export const overrideLines = sectionOfTable({
   table: tables.override,
   position: 71,
-  version: 7,
   title: 'the overrides',
   noun: 'an override',
   schema: z.strictObject({
@@ -117,7 +114,6 @@ export const overrideLines = sectionOfTable({
     end_time: instant,
     replaces_id: id.optional(),
   }),
-  laterVersions: { 8: (line) => line.replaces_id !== undefined },
   toLine: ({ parts, record }) => ({
     name: parts[0],
     number: record.number,
@@ -135,7 +131,6 @@ export const overrideLines = sectionOfTable({
 export const creatorLines = sectionOfTable({
   table: tables.scheduleCreator,
   position: 72,
-  version: 7,
   title: 'the creators of schedules',
   noun: 'a creator',
   schema: z.strictObject({ type: z.literal('on_call_creator'), name, account_id: id.or(z.literal('')) }),
@@ -146,7 +141,6 @@ export const creatorLines = sectionOfTable({
 export const pastSettingsLines = sectionOfTable({
   table: tables.pastSettings,
   position: 95,
-  version: 8,
   title: 'the past settings of schedules',
   noun: "a schedule's past settings",
   schema: z.strictObject({
@@ -187,7 +181,6 @@ export const pastSettingsLines = sectionOfTable({
 export const shiftReminderField = accountField({
   name: 'shift_reminder_minutes',
   position: 170,
-  version: 7,
   schema: count.max(scheduleLimits.maxLeadMinutes),
   tables: [onCallTables.shiftReminder],
   toField: (rows) => rows.one(onCallTables.shiftReminder)?.leadMinutes,

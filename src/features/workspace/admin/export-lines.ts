@@ -11,8 +11,6 @@ import { adminTables } from './tables.js';
 export const setupField = serviceField({
   name: 'setup',
   position: 10,
-  version: 6,
-  laterVersions: { 7: (setup) => setup.default_layout === 'standard' || setup.allows_encryption === true },
   schema: z.strictObject({
     name: z.string().refine((name) => name === '' || cleanLabel(name, maxServiceName) === name),
     default_layout: z.enum(layoutNames),

@@ -23,7 +23,6 @@ const reportedMessages = z
 export const reportsField = serviceField({
   name: 'reports',
   position: 20,
-  version: 3,
   schema: reportedMessages,
   async read(reader) {
     const order = (await readRow(reader, moderationTables.list.at()))?.record;

@@ -14,7 +14,6 @@ const members = z
 export const teamField = accountField({
   name: 'team',
   position: 80,
-  version: 6,
   ofReservedName: true,
   schema: z.strictObject({ members }),
   tables: [tables.team],

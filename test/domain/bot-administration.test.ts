@@ -49,17 +49,6 @@ it('keeps makers and last use through an export, also of a deleted account', asy
   await expect(moved.sessions.authenticate(token)).rejects.toMatchObject({ reason: 'SESSION_ENDED' });
 });
 
-it('exports an older bot in version 4, even after its use', async () => {
-  const { chat, store, clock, addBot } = await startBotWorld({ store: await openStore() });
-  const { caller } = await addBot('cat');
-  await expect.poll(async () => chat.botAdmin.list(operator)).toMatchObject([{ useTime: clock.now }]);
-  const rows = (await store.read([botTables.maker.range(caller.accountId)])).results.flat();
-  await store.commit({ checks: [], writes: rows.map(({ key }) => ({ type: 'delete', key })) });
-  const text = await exportText(store);
-  expect(text).toContain('"version":4');
-  await importText(await openStore(), text);
-});
-
 it('finds a bot only on request, and only while it is available', async () => {
   const { chat, ann, addBot } = await startBotWorld();
   const { named } = await addBot('cat');

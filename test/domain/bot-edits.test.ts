@@ -45,7 +45,6 @@ itLong("a hold keeps every text of a bot's message, also more than one read retu
   expect(await auditChanges(store)).toEqual([]);
   const expectEveryText = async () => {
     const exported = await exportText(store);
-    expect(JSON.parse(exported.slice(0, exported.indexOf('\n')))).toMatchObject({ version: 7 });
     const copy = await openStore();
     await importText(copy, exported);
     expect(new Set((await exportText(copy)).match(/"step \d+"/g)).size).toBe(steps + 1);

@@ -93,13 +93,11 @@ it('records nothing before schema 7', async () => {
   expect((await record(ann)).content).toMatchObject({ participants: ['ann'] });
 });
 
-it('keeps the participants in an export of version 7, and leaves out a deleted account', async () => {
+it('keeps the participants in an export, and leaves out a deleted account', async () => {
   const { chat, store, ann, ben, record, read } = await startCall();
-  expect(await exportText(store)).toContain('"version":6');
   await record(ben);
   await record(ann, true);
   const [text, copy] = [await exportText(store), await openStore()];
-  expect(text).toContain('"version":7');
   await importText(copy, text);
   expect(bodyOf(await exportText(copy))).toEqual(bodyOf(text));
   const { chat: moved } = await startChat({ store: copy });

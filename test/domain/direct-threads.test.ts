@@ -27,7 +27,6 @@ async function world({ schema = 7, ...options }: Parameters<typeof startChat>[0]
 }
 
 const textsOf = (all: readonly { readonly text: string }[]) => all.map(({ text }) => text);
-const versionOf = (text: string) => (JSON.parse(text.split('\n')[0] ?? '') as { version: number }).version;
 const firstPage = { pageSize: 50, pageToken: '' };
 
 it('a reply stays unread until its thread is read, and an older client reads it with the conversation', async () => {
@@ -69,9 +68,7 @@ it('needs schema 7, and writes nothing that 0.4.0 cannot read until the first re
   await ann.readConversation((await ben.send('plain')).seq, false);
   const rows = [tables.head.key(id), tables.entry.key(ann.caller.accountId, id)].map((key) => ({ key }));
   expect((await store.read(rows)).results.flat().map(({ value }) => value[1])).toEqual([1, 1]);
-  expect(versionOf(await exportText(store))).toBe(1);
   await ben.answer(root, 'a');
-  expect(versionOf(await exportText(store))).toBe(7);
 });
 
 it('both people always follow, and nobody else sees anything', async () => {
@@ -203,15 +200,6 @@ it('a page of the conversation skips a long thread', async () => {
   await raiseSchema(copy);
   await importText(copy, exported);
   expect(bodyOf(await exportText(copy))).toEqual(bodyOf(exported));
-});
-
-it('a scheduled first reply needs version 7 of the export', async () => {
-  const { chat, store, clock, id, ben, root } = await world();
-  const scheduled = { target: { conversationId: id }, text: 'a', sendTime: clock.now + 60_000 };
-  await chat.scheduled.schedule(ben.caller, { ...scheduled, id: 'a' });
-  expect(versionOf(await exportText(store))).toBe(5);
-  await chat.scheduled.schedule(ben.caller, { ...scheduled, id: 'b', threadSeq: root });
-  expect(versionOf(await exportText(store))).toBe(7);
 });
 
 it("a push names the thread in a field that 0.4.0 does not take for a channel's", async () => {

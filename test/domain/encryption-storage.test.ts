@@ -111,7 +111,7 @@ describe('an export', () => {
     expect((await moved.rosters.get(await login(moved, 'ann'), id, 0)).membersVersion).toBeGreaterThan(0);
   });
 
-  it('has version 7 even if only the conversation is left, and a forbidding workspace stays so', async () => {
+  it('can be imported if only the conversation is left, and a forbidding workspace stays so', async () => {
     const { chat, store, ann, ben } = await start();
     await chat.setup.allowEncryption(operator, false);
     const ranges = Object.values(encryptionTables).flatMap((table) =>
@@ -122,7 +122,6 @@ describe('an export', () => {
       writes: ranges.map(({ start, end }) => ({ type: 'deleteRange', start, end })),
     });
     const [text, copy] = [await exportText(store), await openStore()];
-    expect(linesOf(text)[0]).toMatchObject({ version: 7 });
     await importText(copy, text);
     expect(await (await startChat({ store: copy })).chat.setup.allowsEncryption()).toBe(false);
   });

@@ -82,7 +82,6 @@ it('stores no policy before schema 6', async () => {
 it('imports policies and acknowledgements, but opens no escalation', async () => {
   const { chat, store, ann, ben, cat, id, policies } = await start();
   await policies.set(ann, id, policy);
-  expect(await exportText(store)).toContain('"version":6');
   const { seq } = await chat.messages.send(ann, {
     target: { conversationId: id },
     text: '@ben @cat the pump stands',

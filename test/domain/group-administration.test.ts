@@ -139,7 +139,7 @@ it('only an orphaned group gets an owner, and a private one only from its member
   expect(await orphans()).toEqual([]);
 });
 
-it('previews, archiving and assigned owners move with an export of version 6', async () => {
+it('previews, archiving and assigned owners move with an export', async () => {
   const { chat, store, join } = await startChat();
   await chat.groups.create(await join('ann'), groupOf({ ...ops, join: 'open', preview: true }));
   await chat.administration.disable(operator, { username: 'ann' });
@@ -147,7 +147,7 @@ it('previews, archiving and assigned owners move with an export of version 6', a
   await chat.groupAdministration.assignOwner(operator, ops, 'ben');
   await chat.groupAdministration.setReadOnly(operator, ops, true);
   const text = await exportText(store);
-  for (const part of ['"version":6', '"preview":true', '"read_only":true']) expect(text).toContain(part);
+  for (const part of ['"preview":true', '"read_only":true']) expect(text).toContain(part);
   const empty = await openStore();
   await importText(empty, text);
   expect(bodyOf(await exportText(empty))).toEqual(bodyOf(text));

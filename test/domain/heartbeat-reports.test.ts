@@ -123,7 +123,7 @@ it('downtime excuses the run of a cron monitor that it overlaps, and the next ru
   expect(await after(24 * hour)).toEqual([missed]);
 });
 
-it('a cron line survives edits by older clients and an export, which needs version 8 only for it', async () => {
+it('a cron line survives edits by older clients and an export', async () => {
   const { chat, ann, target, store } = await called();
   const update = async (change: object) => chat.heartbeats.update(ann, { ...target, ...change });
   await expect(update({ cron: '0 0 30 2 *' })).rejects.toMatchObject({ reason: 'HEARTBEAT_CRON_INVALID' });
@@ -131,10 +131,9 @@ it('a cron line survives edits by older clients and an export, which needs versi
   expect(await update({ periodSeconds, graceSeconds: 60 })).toMatchObject(nightly);
   const [text, copy] = [await exportText(store), await openStore()];
   await importText(copy, text);
-  expect([headerOf(text), await readMonitors(copy)]).toMatchObject([{ version: 8 }, [nightly]]);
+  expect(await readMonitors(copy)).toMatchObject([nightly]);
   expect(bodyOf(await exportText(copy))).toEqual(bodyOf(text));
   expect((await update({ periodSeconds: 60 })).cron).toBeUndefined();
-  expect(headerOf(await exportText(store))).toMatchObject({ version: 7 });
 });
 
 it('downtime during a run excuses its end, and downtime before its start does not', async () => {

@@ -462,7 +462,6 @@ it.each(['import', 'restore'])('is the same after %s', async (way) => {
   const resolved = await world.declare(ann, { visibility: 'private' });
   await world.change(ann, resolved.id, { status: 'resolved' });
   const [copy, text] = [await openStore(), await exportText(store)];
-  expect(JSON.parse(text.slice(0, text.indexOf('\n')))).toMatchObject({ version: 8 });
   await (way === 'import' ? importText(copy, text) : restoreText(copy, await backupText(store)));
   const { chat } = await startChat({ store: copy, clock, isMyTurn });
   const [before, after] = await Promise.all(

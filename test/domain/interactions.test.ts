@@ -325,7 +325,7 @@ it("keeps a button's question, in an export too, and refuses it beside older nod
   await expect(send([long])).rejects.toMatchObject({ reason: 'BUTTONS_INVALID' });
   const copy = await openStore();
   await importText(copy, await exportText(store));
-  expect(await exportText(copy)).toMatch(/^[^\n]*"version":7[^]*"confirm":\{"title":"Sure\?"/);
+  expect(await exportText(copy)).toContain('"confirm":{"title":"Sure?"');
   await setSchema(store, 6);
   const { chat } = await startChat({ store: storeOver(store, {}), clock });
   const message = {

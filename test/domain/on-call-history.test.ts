@@ -229,7 +229,6 @@ it('drops past settings that are too old or too many, and all of them with the s
 
 it('has the past, the plan and all options in backups and exports', async () => {
   const { chat, store, folder, views, overrides, clock, edit, watch } = await start();
-  expect(await exportText(store)).not.toMatch(/^.*"version":8/);
   const options = {
     from: '2023-11-01T00:00',
     end: '2024-01-01T00:00',
@@ -252,7 +251,6 @@ it('has the past, the plan and all options in backups and exports', async () => 
     { effectiveTime: clock.now + day },
   );
   const [exported, restored, imported] = [await exportText(store), await openStore(), await openStore()];
-  expect(exported).toMatch(/^.*"version":8/);
   await restoreText(restored, await backupOf(folder));
   await importText(imported, exported);
   const period = { start: monday - 7 * day, end: monday + 70 * day };

@@ -272,12 +272,11 @@ describe('a stored policy', () => {
     });
   });
 
-  it('survives an export and a backup, and needs the new versions only while it uses something new', async () => {
+  it('survives an export and a backup', async () => {
     const { store, id, setPolicy } = await start();
     for (const policy of [whole, { ...whole, steps: [catNow] }, { ...whole, repeats: 0 }]) {
       const saved = await setPolicy(policy);
       const [text, imported, restored] = [await exportText(store), await openStore(), await openStore()];
-      expect(text.split('\n')[0]).toContain('"version":8');
       await importText(imported, text);
       await restoreText(restored, await backupText(momentOf(store)));
       for (const copy of [imported, restored]) {
@@ -285,12 +284,6 @@ describe('a stored policy', () => {
         expect(await chat.escalationPolicies.get(await login(chat, 'cat'), id)).toEqual(saved);
       }
     }
-    const { record } =
-      (await setPolicy({ steps: [catNow] }).then(async () =>
-        readRow(store, tables.escalationPolicy.at(id)),
-      )) ?? {};
-    expect(record && [...tables.escalationPolicy.encode(record).slice(0, 2)]).toEqual([0x94, 1]);
-    expect((await exportText(store)).split('\n')[0]).toContain('"version":7');
   });
 
   it('takes nothing new while schema 7 is held', async () => {

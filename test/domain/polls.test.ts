@@ -249,7 +249,6 @@ it('before schema 6 only the old forms are stored, and they can be edited and cl
 
 it('an export keeps calls, polls in threads, and votes for high ids', async () => {
   const { chat, store, ann, id, send, edit, vote, place } = await start({ type: 'call', video: true });
-  expect(await exportText(store)).toContain('"version":6');
   expect(await edit({ type: 'call', video: true, outcome: 'completed', seconds: 65 })).toMatchObject({
     text: '📹 Video call · 1:05',
     content: { seconds: 65 },

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { Caller, Event, ReadReceipts } from '../../src/chat/context/types.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import type { Chat } from '../../src/features/create-chat.js';
-import { exportText, importText, newForms, openStore } from '../testkit/data/transfer.js';
+import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { groupOf, write } from '../testkit/domain/group-requests.js';
 import { Subscriber, say, startChat } from '../testkit/domain/test-chat.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
@@ -98,7 +98,6 @@ it('tells in groups what their owners have decided, of messages since then', asy
     for (const one of [ann, ben, cat]) await read(one, id, seq);
   };
   const { seq: before } = await write(chat, ann, id, 'before');
-  expect(await newForms(store)).toEqual([]);
   await everybodyReads(before);
   expect(await readersOf(chat, ann, id, before)).toBe('withheld');
   await expect(set('optional', ben)).rejects.toMatchObject({ reason: 'OWNERS_ONLY' });

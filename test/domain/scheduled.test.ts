@@ -385,19 +385,14 @@ it('refuses a UUID only while a node may be too old to cancel it', async () => {
   expect(await chat.scheduled.cancel(ann, uuid)).toBe(true);
 });
 
-it.each([
-  [5, ['a', 'b']],
-  [6, [uuid, 'a:b/c="d"', 'x'.repeat(54), 'x'.repeat(55), 'x'.repeat(64)]],
-])(
-  'an export of version %i and a backup take them along, and the new server sends them',
-  async (version, ids) => {
+it('an export and a backup take them along, and the new server sends them', async () => {
+  const ids = ['a', uuid, 'a:b/c="d"', 'x'.repeat(54), 'x'.repeat(55), 'x'.repeat(64)];
     const { store, folder } = await storeInFolder();
     const { chat, clock, join } = await startChat({ store, isMyTurn });
     const [ann] = [await join('ann'), await join('ben')];
     const request = { target: { username: 'ben' }, sendTime: clock.now + hour };
     for (const id of ids) await chat.scheduled.schedule(ann, { ...request, id, text: id });
     const text = await exportText(store);
-    expect(text).toContain(`"version":${version}`);
     const [imported, restored] = [await openStore(), await openStore()];
     await importText(imported, text);
     expect(bodyOf(await exportText(imported))).toEqual(bodyOf(text));
@@ -408,5 +403,4 @@ it.each([
       await moved.scheduler.round();
       expect(await texts(moved, await login(moved, 'ben'))).toEqual(ids);
     }
-  },
-);
+});

@@ -134,17 +134,6 @@ it('an export keeps groups and reach, also that of files', async () => {
   await refused(messages.send(old, { ...post, target: home }), 'FILE_NOT_FOUND');
 });
 
-it("an older bot's direct conversation is not exported for programs that know no reach", async () => {
-  const { chat, store, ben, addBot } = await startBotWorld({ store: await openStore() });
-  const { accountId } = (await addBot('cat')).caller;
-  await store.commit({ checks: [], writes: [{ type: 'deleteRange', ...botTables.maker.range(accountId) }] });
-  const target = { username: 'cat[bot]' };
-  await chat.messages.send(ben, { target, text: 'a', clientMessageId: 'a', knownSeq: undefined });
-  const text = await exportText(store);
-  expect(text).toContain('"version":6');
-  await importText(await openStore(), text);
-});
-
 it('a bot goes with its home group', async () => {
   const caller = { accepts: () => true, call: () => Promise.reject(new Error('there are no hooks')) };
   const { chat, ann, ben, id, away, token } = await start({ hooks: { caller, interval: 5 } });

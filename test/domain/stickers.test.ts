@@ -125,7 +125,6 @@ it('takes over each note once, also across an export and a backup', async () => 
   const { chat, ann, make, note, send } = await start({ store });
   for (let i = 0; i < 27; i += 1) await note(i % 2);
   const old = await exportText(store);
-  expect(old).toContain('"version":3');
   await chat.stickers.remove(ann, idOf(0));
   await note(2);
   await chat.stickers.add(ann, { fileId: await make(3) });

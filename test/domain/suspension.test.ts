@@ -85,13 +85,11 @@ it('writes nothing that a program with schema 5 cannot read', async () => {
 
 it('exports and backups carry a suspension, and deleting the account removes it', async () => {
   const { one, store, ann, leave } = await withOwners();
-  expect(await exportText(store)).toContain('"version":3');
   await leave('ann');
   const [text, imported, restored] = [await exportText(store), await openStore(), await openStore()];
   await importText(imported, text);
   await restoreText(restored, await backupText(store));
   for (const copy of [imported, restored]) expect(await isSuspended(copy, ann.accountId)).toBe(true);
-  expect(text).toContain('"version":6');
   expect(bodyOf(await exportText(imported))).toEqual(bodyOf(text));
   await one.administration.delete(operator, { username: 'ann', freeName: true });
   await eventually(

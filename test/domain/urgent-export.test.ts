@@ -39,28 +39,21 @@ const features: Record<string, (world: World) => Promise<unknown>> = {
   '"named":true': async ({ chat }) => chat.breakGlass.set(operator, { username: 'ben', named: true }),
 };
 
-it.each(Object.entries(features))('%s needs version 6, and survives an import', async (mark, use) => {
+it.each(Object.entries(features))('%s survives an import', async (mark, use) => {
   const world = await startBotWorld({ isMyTurn, hooks: { caller: new HookPost(['127.0.0.1'], hour) } });
-  expect(linesOf(await exportText(world.store))[0]).not.toMatchObject({ version: 6 });
   await use(world);
   const [text, copy] = [await exportText(world.store), await openStore()];
   expect(text).toContain(mark);
-  expect(linesOf(text)[0]).toMatchObject({ version: 6 });
-  const older = sealed(linesOf(text.replace('"version":6', '"version":5')));
-  await expect(importText(copy, older)).rejects.toThrow('has an invalid format');
   await importText(copy, text);
   expect(bodyOf(await exportText(copy))).toEqual(bodyOf(text));
 });
 
-it('an urgent token needs version 7, and survives an import', async () => {
+it('an urgent token survives an import', async () => {
   const { chat, store, ann, addBot } = await startBotWorld({ isMyTurn });
   const { named } = await addBot('alerts');
   await chat.bots.createToken(ann, { ...named, scope: 'post', label: '', urgent: true });
   const [text, copy] = [await exportText(store), await openStore()];
   expect(text).toContain('"urgent":true');
-  expect(linesOf(text)[0]).toMatchObject({ version: 7 });
-  const older = sealed(linesOf(text.replace('"version":7', '"version":6')));
-  await expect(importText(copy, older)).rejects.toThrow('has an invalid format');
   await importText(copy, text);
   expect(bodyOf(await exportText(copy))).toEqual(bodyOf(text));
 });

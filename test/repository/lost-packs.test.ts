@@ -90,9 +90,6 @@ it('backups go on without a lost pack, name it, keep the one from before, and ca
   const { snapshot, missing } = await backUp();
   expect([snapshot.counts.unreadable, missing.lines]).toEqual([1, lines]);
   expect(await manifestNames(target)).toEqual([before.snapshot.name, snapshot.name]);
-  // 0.4.0 reads only version 1.
-  for (const [version, { name }] of [before.snapshot, snapshot].entries())
-    expect(String(await target.get(manifestPath(name), 100))).toContain(`"version":${version + 1},`);
   const file = await backupText(store, { contents, missing: new MissingContent() });
   expect((await checkBackup(chunksOf(file))).missing.lines).toEqual(lines);
 
@@ -113,16 +110,6 @@ it('backups go on without a lost pack, name it, keep the one from before, and ca
   expect(placeholders.length).toBeGreaterThan(100);
   expect(placeholders.filter((line) => line.includes(other))).toEqual([]);
   await importText(await openStore(), text);
-});
-
-it('at the schema of 0.4.0, a backup file gets the newer format only if it lacks a pack', async () => {
-  const { store, contents, lose } = await start();
-  const value = tables.schema.encode({ version: 6 });
-  await store.commit({ checks: [], writes: [{ type: 'put', key: tables.schema.key(), value }] });
-  const backUp = async () => backupText(store, { contents, missing: new MissingContent() });
-  expect(await backUp()).toContain('"version":1,"schema":6');
-  await lose();
-  expect(await backUp()).toContain('"version":3,"schema":6');
 });
 
 itLong('a single server that has lost packs does not upgrade by itself, but can be finalized', async () => {

@@ -140,7 +140,7 @@ it('each run verifies another part of what it reuses, all of it after damage, an
 });
 
 it.each<[string, (text: string, other: string) => string]>([
-  ['NEWER', (text) => text.replace('"version":1', '"version":3')],
+  ['NEWER', (text) => text.replace('"version":2', '"version":3')],
   ['DAMAGED', (text) => text.replace('"generation":0', '"generation":1')],
   ['DAMAGED', (text) => text.replace('"settled"', '"active"')],
   ['TRUNCATED', (text) => text.slice(0, -20)],

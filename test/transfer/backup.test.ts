@@ -15,7 +15,7 @@ import type { Moment } from '../../src/storage/kv/moment.js';
 import type { Store } from '../../src/storage/kv/store.js';
 import { LmdbMoment } from '../../src/storage/lmdb/lmdb-moment.js';
 import { backupOf, backupText, restoreText, storeInFolder } from '../testkit/data/backup.js';
-import { answersOf, chunksOf, newForms, openStore } from '../testkit/data/transfer.js';
+import { answersOf, chunksOf, openStore } from '../testkit/data/transfer.js';
 import { groupOf } from '../testkit/domain/group-requests.js';
 import { Subscriber, login, say, startChat } from '../testkit/domain/test-chat.js';
 import { Pair, step } from '../testkit/models/pair.js';
@@ -338,12 +338,6 @@ describe('a restore', () => {
     }
   });
 
-  it('brings what two people have said so that programs without groups can read it', async () => {
-    const store = await openStore();
-    await restoreText(store, sample);
-    expect(await newForms(store)).toEqual([]);
-  });
-
   it('is done once', async () => {
     const store = await openStore();
     expect(await restoreText(store, sample)).toEqual({ already: false, resumed: false });
@@ -393,7 +387,7 @@ describe('a file is refused', () => {
     ['is one endless line', () => 'x'.repeat(1_000_000), 'is not a Holdfast backup'],
     [
       'is in a newer format',
-      () => sample.replace('"version":1', '"version":4'),
+      () => sample.replace(/"version":\d/, '"version":4'),
       'was created by a newer version of Holdfast. Use that version or a later one.',
     ],
     [

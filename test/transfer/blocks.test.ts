@@ -8,11 +8,9 @@ it('an export has blocks, what they have hidden, and reports', async () => {
   const { chat, store, join } = await startChat();
   const [ann, ben, cat] = [await join('ann'), await join('ben'), await join('cat')];
   await say(chat, ben, 'ann', 'before');
-  expect(await exportText(store)).toContain('"version":1');
   await chat.blocks.block(ann, 'ben');
   await say(chat, ben, 'ann', 'hidden');
   await chat.blocks.unblock(ann, 'ben');
-  expect(await exportText(store)).toContain('"version":3');
   await say(chat, ben, 'ann', 'after');
   // They have never talked.
   await chat.blocks.block(ann, 'cat');

@@ -26,7 +26,6 @@ it('webhook addresses and hooks go on working after an import and after a restor
   const seq = await chat.webhooks.post(caller, { payload: titled('[FIRING:1] Hot') });
   await write(chat, ann, id, 'waiting for @alerts[bot]');
   const text = await exportText(store);
-  expect(text).toContain('"version":6');
   expect(text).not.toContain(token.slice(-43));
 
   const [imported, restored] = [await openStore(), await openStore()];

@@ -7,7 +7,6 @@ import {
   bodyOf,
   exportText,
   importText,
-  newForms,
   openStore,
   sealed,
 } from '../testkit/data/transfer.js';
@@ -54,17 +53,15 @@ async function versionsOf(chat: Chat, { conversationId, seq }: Message) {
   };
 }
 
-it('an export has what has become of messages, and version 3 only then', async () => {
+it('an export has what has become of messages', async () => {
   const { chat, store, join } = await startNode();
   const [ann, ben] = [await join('ann'), await join('ben')];
   const first = await say(chat, ann, 'ben', 'good');
   const before = await exportText(store);
-  expect(before).toContain('"version":1');
   const { id } = await chat.groups.create(ann, groupOf({ usernames: ['ben'] }));
   const second = await write(chat, ann, id, 'good');
   for (const message of [first, second]) await live(chat, ann, ben, message);
   const text = await exportText(store);
-  expect(text).toContain('"version":3');
   const copy = await openStore();
   await importText(copy, text);
   expect(bodyOf(await exportText(copy))).toEqual(bodyOf(text));
@@ -93,7 +90,6 @@ it('an export has what has become of messages, and version 3 only then', async (
   const without = (type: string) =>
     sealed(lines.filter((line, i) => i !== lines.findIndex((one) => one.type === type)));
   for (const damaged of [
-    changed('header', { version: 2 }),
     changed('reaction', { emoji: 'x' }),
     changed('changed_message', { versions: 1 }),
     changed('changed_message', { seq: 99 }),
@@ -105,12 +101,3 @@ it('an export has what has become of messages, and version 3 only then', async (
   }
 });
 
-it('what was taken back leaves nothing that programs of before could not read', async () => {
-  const { chat, store, join } = await startNode();
-  const [ann, ben] = [await join('ann'), await join('ben')];
-  const { conversationId, seq } = await say(chat, ann, 'ben', 'good');
-  await chat.changes.react(ben, { conversationId, seq, emoji: '👍', remove: false });
-  await chat.messages.delete(ann, { conversationId, seqs: [seq], forEveryone: true });
-  expect(await exportText(store)).toContain('"version":1');
-  expect((await newForms(store)).filter((key) => !key.includes(' d '))).toEqual([]);
-});

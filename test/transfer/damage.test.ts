@@ -92,7 +92,7 @@ describe('a file is refused', () => {
     ['is one endless line', () => 'x'.repeat(1_000_000), 'is not a Holdfast export'],
     [
       'is of a newer program',
-      () => text.replace('"version":1', '"version":10'),
+      () => text.replace(/"version":\d/, '"version":10'),
       'was created by a newer version of Holdfast (export format 10). Use that version or a later one.',
     ],
     ['goes on after its end', () => `${text}{}\n`, 'is damaged: line 20 comes after the end marker'],

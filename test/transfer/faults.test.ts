@@ -1,13 +1,15 @@
 import fc from 'fast-check';
+import { pack } from 'msgpackr';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { tables } from '../../src/chat/tables/tables.js';
 import { importUnfinished } from '../../src/chat/store-access/import-state.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
+import { IdempotentWriter } from '../../src/data/store-io/idempotent-writer.js';
 import type { CoreLine } from '../../src/export-format/export-line.js';
 import { decodeKey } from '../../src/storage/kv/key-codec.js';
 import { StoreError } from '../../src/storage/kv/store-error.js';
 import type { Commit, Store } from '../../src/storage/kv/store.js';
-import { bodyOf, exportText, importText, newForms, sealed } from '../testkit/data/transfer.js';
+import { bodyOf, exportText, importText, noWait, sealed } from '../testkit/data/transfer.js';
 import { groupOf, write } from '../testkit/domain/group-requests.js';
 import { say, startChat } from '../testkit/domain/test-chat.js';
 import { howOften } from '../testkit/runner/how-often.js';
@@ -165,10 +167,16 @@ describe('an import', () => {
     await expectWhole(store);
   });
 
-  it('writes what two people have said so that programs without groups can read it', async () => {
+  it('takes a record that an earlier release has written in another version for its own', async () => {
     const store = await openStore();
-    await importText(store, text);
-    expect(await newForms(store)).toEqual([]);
+    const [place, value] = [tables.account.at('ann'), pack([1, 'id', 'ann', 'hash', 5, 'active'])];
+    await store.commit({ checks: [], writes: [{ type: 'put', key: place.key, value }] });
+    const [writer, record] = [new IdempotentWriter(store, noWait), tables.account.decode(value)];
+    expect(place.with(record).value).not.toEqual(value);
+    await writer.create([place.with(record)]);
+    await expect(writer.create([place.with({ ...record, status: 'away' })])).rejects.toMatchObject({
+      code: 'CONFLICT',
+    });
   });
 
   it('says so when it is done already, whatever has happened since', async () => {

@@ -6,6 +6,7 @@ import { checkBackup } from '../../src/data/backup/read-backup.js';
 import { exportStore } from '../../src/data/export/write/export-store.js';
 import { writeExport } from '../../src/data/export/write/write-export.js';
 import type { Chat } from '../../src/features/create-chat.js';
+import { MissingContent } from '../../src/data/store-io/missing-content.js';
 import { BlobError } from '../../src/storage/blobs/blob-store.js';
 import { LmdbMoment } from '../../src/storage/lmdb/lmdb-moment.js';
 import { backupText, restoreText, storeInFolder } from '../testkit/data/backup.js';
@@ -13,6 +14,7 @@ import { chunksOf, importText, noWait, openStore } from '../testkit/data/transfe
 import { bytesOf, filesOnDisk, uploadTo } from '../testkit/domain/files.js';
 import { groupOf } from '../testkit/domain/group-requests.js';
 import { login, startChat } from '../testkit/domain/test-chat.js';
+import { momentOf } from '../testkit/models/pack-twins.js';
 
 it('a backup has the content of files, and says what could not be read', async () => {
   const { store, folder } = await storeInFolder();
@@ -41,7 +43,7 @@ it('a backup has the content of files, and says what could not be read', async (
   await expect(writeExport(lines, async () => Promise.resolve())).rejects.toMatchObject(unreachable);
   await moment.close();
   const { header, trailer } = await checkBackup(chunksOf(text, 100_000));
-  expect([header.version, trailer.counts]).toMatchObject([2, { files: 2, unreadable: 1 }]);
+  expect([header.version, trailer.counts]).toMatchObject([3, { files: 2, unreadable: 1 }]);
 
   const [copy, other] = [await storeInFolder(), await filesOnDisk()];
   await restoreText(copy.store, text, { contents: other.contents });
@@ -56,6 +58,15 @@ it('a backup has the content of files, and says what could not be read', async (
   const at = text.indexOf('\n"') + 1_000;
   const damaged = `${text.slice(0, at)}${text[at] === 'A' ? 'B' : 'A'}${text.slice(at + 1)}`;
   await expect(checkBackup(chunksOf(damaged, 100_000))).rejects.toMatchObject({ code: 'DAMAGED' });
+});
+
+it('a backup without the content of files can be read, even if it may lack packs', async () => {
+  const files = await filesOnDisk();
+  const { chat, store, join } = await startChat({ files });
+  await uploadTo(chat, await join('ann'));
+  const options = { contents: files.contents, withoutFiles: true, missing: new MissingContent() };
+  const { trailer } = await checkBackup(chunksOf(await backupText(momentOf(store), options)));
+  expect(trailer.counts).toMatchObject({ files: 1 });
 });
 
 it('an export has files with their messages, and an import brings all of it into another server', async () => {

@@ -104,7 +104,6 @@ it.each([
     'two groups with one handle',
     () => lines.map((line) => (line.type === 'group' ? { ...line, handle: 'Ops' } : line)),
   ],
-  ['groups in version 1', () => changed('header', () => ({ version: 1 }))],
 ])('a file is refused that has %s', async (_, body) => {
   expect(await refusal(body())).toMatch(/^is damaged: line \d+ /);
 });

@@ -4,15 +4,13 @@ import { operator } from '../testkit/domain/admin.js';
 import { groupOf } from '../testkit/domain/group-requests.js';
 import { login, startChat } from '../testkit/domain/test-chat.js';
 
-it('how long a group keeps its messages moves with it, and needs version 3', async () => {
+it('how long a group keeps its messages moves with it', async () => {
   const { chat, store, join } = await startChat();
   const ann = await join('ann');
   const { id: conversationId } = await chat.groups.create(ann, groupOf({ handle: 'ops' }));
-  expect(await exportText(store)).toContain('"version":2');
   // The group then has an event that is of none of its members.
   await chat.holds.setRetention(operator, { handle: 'ops' }, 30);
   const text = await exportText(store);
-  expect(text).toContain('"version":3');
   const empty = await openStore();
   await importText(empty, text);
   expect(bodyOf(await exportText(empty))).toEqual(bodyOf(text));

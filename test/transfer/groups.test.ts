@@ -14,7 +14,6 @@ import { dyingAfter } from '../testkit/store/faulty-store.js';
 import { auditGroups } from '../testkit/store/group-audit.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 
-const versionOf = (text: string) => (JSON.parse(text.split('\n')[0] ?? '') as { version: number }).version;
 
 /** Two groups that are in use, whoever does what to them then. */
 const begun: readonly GroupStep[] = [
@@ -100,22 +99,7 @@ it.each([
   });
 });
 
-it('an export has the version that the data needs: without groups, programs of before can read it', async () => {
-  const { chat, store, join } = await startChat();
-  const [ann, ben] = [await join('ann'), await join('ben')];
-  const { conversationId } = await say(chat, ben, 'ann', 'hello');
-  await chat.messages.delete(ann, { conversationId, seqs: [1], forEveryone: false });
-  const before = await exportText(store);
-  expect(versionOf(before)).toBe(1);
-  const group = await chat.groups.create(ann, groupOf({ usernames: ['ben'] }));
-  await chat.messages.delete(ann, { conversationId: group.id, seqs: [1], forEveryone: false });
-  expect(versionOf(await exportText(store))).toBe(2);
-  await chat.groups.delete(ann, group.id);
-  // An old program would give its id again.
-  expect(versionOf(await exportText(store))).toBe(2);
-});
-
-it('an export has the version that notifications need', async () => {
+it('an export has notification settings', async () => {
   const { chat, store, join } = await startChat();
   const [ann, ben] = [await join('ann'), await join('ben')];
   const { conversationId } = await say(chat, ben, 'ann', 'hello');
@@ -123,7 +107,6 @@ it('an export has the version that notifications need', async () => {
   const notifications = { level: 'none' as const };
   await chat.conversations.setNotifications(ann, { conversationId, notifications });
   const quiet = await exportText(store);
-  expect(versionOf(quiet)).toBe(2);
   const copy = await openStore();
   await importText(copy, quiet);
   expect(bodyOf(await exportText(copy))).toEqual(bodyOf(quiet));

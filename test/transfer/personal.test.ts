@@ -10,7 +10,6 @@ it('drafts, saved messages and marks as unread move with their people', async ()
   const { chat, store, join } = await startChat();
   const [ann, ben] = [await join('ann'), await join('ben')];
   const { conversationId, seq } = await say(chat, ben, 'ann', 'hello');
-  expect(await exportText(store)).toContain('"version":1');
   const { id: group } = await chat.groups.create(ben, groupOf({ usernames: ['ann'] }));
   const other = await write(chat, ben, group, 'all');
   const draft = { conversationId, text: 'I think', knownVersion: 0 };
@@ -19,7 +18,6 @@ it('drafts, saved messages and marks as unread move with their people', async ()
   for (const one of [other, { conversationId, seq }]) await chat.saved.save(ann, { ...one, remove: false });
   for (const id of [conversationId, group]) await chat.conversations.markUnread(ann, id);
   const text = await exportText(store);
-  expect(text).toContain('"version":3');
 
   const empty = await openStore();
   await importText(empty, text);
@@ -57,7 +55,6 @@ it('pinned and archived conversations stay so', async () => {
   await chat.conversations.setSection(ann, conversationId, 'pinned');
   await chat.conversations.setSection(ann, group, 'archive');
   const text = await exportText(store);
-  expect(text).toContain('"version":5');
   const empty = await openStore();
   await importText(empty, text);
   expect(bodyOf(await exportText(empty))).toEqual(bodyOf(text));
@@ -86,7 +83,6 @@ it('keywords move with their people', async () => {
   const { chat, store, join } = await startChat();
   const keywords = await chat.keywords.update(await join('ann'), { add: ['Outage', '障害'] });
   const text = await exportText(store);
-  expect(text).toContain('"version":6');
   const empty = await openStore();
   await importText(empty, text);
   const { chat: moved } = await startChat({ store: empty });

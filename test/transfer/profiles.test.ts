@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
+import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import type { Email } from '../../src/features/messaging/notifications/email/mail-service.js';
 import { IdentityLinks } from '../../src/features/identity/single-sign-on/identities/identity-links.js';
 import type { CoreLine } from '../../src/export-format/export-line.js';
 import {
-  newForms,
   bodyOf,
   exportText,
   importText,
@@ -12,8 +12,9 @@ import {
   answersOf,
 } from '../testkit/data/transfer.js';
 import { say, startChat } from '../testkit/domain/test-chat.js';
+import { MemoryStore } from '../testkit/store/memory-store.js';
 
-it('an export has names and statuses, and version 3 only then', async () => {
+it('an export has names and statuses', async () => {
   let code = '';
   const send = async ({ text }: Email) => {
     code = /\d{6}/.exec(text)?.[0] ?? '';
@@ -24,7 +25,6 @@ it('an export has names and statuses, and version 3 only then', async () => {
   const [ann, ben] = [await join('ann'), await join('ben')];
   await say(chat, ann, 'ben', 'hello');
   const before = await exportText(store);
-  expect(before).toContain('"version":1');
   await chat.profiles.set(ann, { displayName: 'Ann Baker' });
   await chat.profiles.set(ben, { status: 'on call' });
   await chat.live.setPrivacy(ben, { hideTyping: true, hideReading: true });
@@ -38,7 +38,6 @@ it('an export has names and statuses, and version 3 only then', async () => {
     admitted: true,
   });
   const named = await exportText(store);
-  expect(named).toContain('"version":3');
   const copy = await openStore();
   await importText(copy, named);
   expect(bodyOf(await exportText(copy))).toEqual(bodyOf(named));
@@ -57,7 +56,6 @@ it('an export has names and statuses, and version 3 only then', async () => {
   await chat.profiles.set(ann, { displayName: '' });
   await chat.profiles.set(ben, { status: '' });
   await chat.live.setPrivacy(ben, { hideTyping: false, hideReading: false });
-  expect(await newForms(store)).toEqual([]);
   expect(bodyOf(await exportText(store))).toEqual(bodyOf(before));
 
   const lines = named
@@ -71,10 +69,28 @@ it('an export has names and statuses, and version 3 only then', async () => {
     changed('account', { display_name: ' two  spaces' }),
     changed('account', { status: '' }),
     changed('account', { hides: [] }),
-    changed('header', { version: 2 }),
   ]) {
     await expect(importText(await openStore(), text)).rejects.toMatchObject({ code: 'DAMAGED' });
   }
+});
+
+it('the export of a held upgrade has the version of the previous release, which cannot have newer data', async () => {
+  const store = new MemoryStore();
+  await raiseSchema(store, 8);
+  const { chat, join } = await startChat({ store });
+  const ann = await join('ann');
+  expect(await exportText(store)).toMatch(/^.*"version":8,/);
+  await raiseSchema(store);
+  expect(await exportText(store)).toMatch(/^.*"version":9,/);
+
+  await chat.quiet.update(ann, { mentions: true, escalations: false });
+  const text = await exportText(store);
+  const lines = text.replace('"version":9', '"version":8').trim().split('\n').slice(0, -1);
+  const mislabeled = sealed(lines.map((line) => JSON.parse(line) as CoreLine));
+  const copy = await openStore();
+  await expect(importText(copy, mislabeled)).rejects.toThrow('has an invalid format');
+  await importText(copy, text);
+  expect(await exportText(copy)).toContain('"escalations":false');
 });
 
 it('an export has quiet hours', async () => {
@@ -86,7 +102,6 @@ it('an export has quiet hours', async () => {
     ...{ conversations: [{ conversationId: 'a'.repeat(22), hours: [night] }], until: 1_700_000_600_000 },
   });
   const text = await exportText(store);
-  expect(text).toContain('"version":3');
   const copy = await openStore();
   await importText(copy, text);
   expect(bodyOf(await exportText(copy))).toEqual(bodyOf(text));

@@ -48,7 +48,6 @@ it('an export whose threads do not agree with its messages is refused', async ()
   const replacing = async (from: string | RegExp, to: string) => refusal((line) => line.replace(from, to));
   expect(text).toContain('"type":"draft"');
   expect(await refusal((line) => line)).toBe('taken');
-  expect(await replacing('"version":4', '"version":3')).toBe('has an invalid format');
   expect(await replacing('"thread":5', '"thread":3')).toBe('is a reply in an invalid thread');
   expect(await replacing('"thread":5', '"thread":1')).toBe('is a reply in an invalid thread');
   expect(await replacing(/"turn":\d+/, '"turn":1')).toBe("does not match the thread's content");

@@ -8,7 +8,6 @@ import type { RepositoryErrorCode } from './repository-error.js';
 import type { Target } from './target.js';
 
 const format = 'holdfast-snapshot';
-/** Only a snapshot with `lostPacks` has version 2. 0.4.0 cannot restore it, and must not rotate others away for it. */
 const newestVersion = 2;
 /** Limits a manifest to some three million objects. */
 export const maxFileBytes = 512 * 1_024 * 1_024;
@@ -81,8 +80,7 @@ export function hashOfObjects(objects: readonly StoredObject[]): string {
 }
 
 export function encodeManifest({ snapshot, objects }: Manifest): Buffer {
-  const version = snapshot.lostPacks ? newestVersion : 1;
-  const first = `${JSON.stringify({ format, version, ...snapshot, sha256: hashOfObjects(objects) })}\n`;
+  const first = `${JSON.stringify({ format, version: newestVersion, ...snapshot, sha256: hashOfObjects(objects) })}\n`;
   const start = `${first}"${sha256(first)}"\n`;
   const bytes = Buffer.alloc(
     objects.reduce((sum, one) => sum + lineOf(one).length, Buffer.byteLength(start)),

@@ -1,5 +1,6 @@
 import { putMessage, readMessages } from '../../chat/message-log/message-log.js';
 import { tables } from '../../chat/tables/tables.js';
+import { allTables } from '../../features/features.js';
 import { adminTables } from '../../features/workspace/admin/tables.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { Check, Entry, Key, Store, Write, NewEntry } from '../../storage/kv/store.js';
@@ -92,7 +93,7 @@ export class IdempotentWriter {
     for (const [i, entry] of entries.entries()) {
       const there = found[i]?.[0];
       if (!there) missing.push(entry);
-      else if (Buffer.compare(there.value, entry.value) !== 0) {
+      else if (!hasSameRecord(there, entry)) {
         // A new service has settings before it has data, so that nobody signs up. Those of the file replace them.
         const settings = [tables.settings.key(), adminTables.setup.key()];
         if (settings.every((key) => Buffer.compare(entry.key, key) !== 0)) throw conflict();
@@ -116,6 +117,18 @@ export class IdempotentWriter {
       await this.wait(unknownDelay);
       return false;
     }
+  }
+}
+
+/** The run that was interrupted may have been of a release that writes another version of the record. */
+function hasSameRecord(stored: Entry, { key, value }: NewEntry): boolean {
+  if (Buffer.compare(stored.value, value) === 0) return true;
+  const table = allTables.find((one) => one.has(key));
+  const encoded = (bytes: Uint8Array): Uint8Array => table?.encode(table.decode(bytes)) ?? bytes;
+  try {
+    return Buffer.compare(encoded(stored.value), encoded(value)) === 0;
+  } catch {
+    return false;
   }
 }
 

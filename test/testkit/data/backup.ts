@@ -25,7 +25,7 @@ export async function storeInFolder(): Promise<{ readonly store: Store; readonly
 
 export async function backupText(
   moment: Moment,
-  options: Partial<Pick<BackupOptions, 'pageSize' | 'contents'>> = {},
+  options: Partial<Pick<BackupOptions, 'pageSize' | 'contents' | 'withoutFiles' | 'missing'>> = {},
 ): Promise<string> {
   let text = '';
   const write = (part: string) => {

@@ -1,10 +1,6 @@
 import { randomBytes } from 'node:crypto';
-import { unpack } from 'msgpackr';
 import { onTestFinished } from 'vitest';
-import { isGroupId } from '../../../src/chat/context/ids.js';
 import type { Caller, Conversation } from '../../../src/chat/context/types.js';
-import { partitions } from '../../../src/chat/tables/partitions.js';
-import { tables } from '../../../src/chat/tables/tables.js';
 import { raiseSchema } from '../../../src/chat/store-access/schema.js';
 import type { Line } from '../../../src/export-format/export-line.js';
 import { Tally } from '../../../src/export-format/tally.js';
@@ -15,7 +11,6 @@ import { exportStore } from '../../../src/data/export/write/export-store.js';
 import type { ExportOptions } from '../../../src/data/export/write/export-store.js';
 import { writeExport } from '../../../src/data/export/write/write-export.js';
 import type { Chat } from '../../../src/features/create-chat.js';
-import { decodeKey } from '../../../src/storage/kv/key-codec.js';
 import type { Store } from '../../../src/storage/kv/store.js';
 import { LmdbStore } from '../../../src/storage/lmdb/lmdb-store.js';
 import { allPages, login } from '../domain/test-chat.js';
@@ -44,22 +39,6 @@ export async function exportText(
     return Promise.resolve();
   });
   return text;
-}
-
-/** Keys outside of groups whose records have a newer form than the first one: programs without groups can't read them. */
-export async function newForms(store: Store): Promise<string[]> {
-  const parts = [
-    tables.account.range(),
-    partitions.user.all(),
-    partitions.conversation.all(),
-    tables.task.range(),
-  ];
-  const { results } = await store.read(parts);
-  return results.flat().flatMap(({ key, value }) => {
-    const [version] = unpack(value) as number[];
-    const parts = decodeKey(key).map(String);
-    return version === 1 || parts.some(isGroupId) ? [] : [parts.join(' ')];
-  });
 }
 
 /** A text as a file gives it, in chunks of some bytes. */

@@ -31,7 +31,7 @@ export const stored = (() => {
   const head = { seq: 1_000, lastTime: createTime, closed: false, counts: [500, 500], deletions: 0 };
   return {
     messageKey: dataPrefix.length + tables.message.key(id, 1_000).length,
-    message: tables.message.encode(message, 1).length,
+    message: tables.message.encode(message).length,
     headKey: dataPrefix.length + tables.head.key(id).length,
     head: encodeHead(head).length,
   };

@@ -1,6 +1,5 @@
 import { z } from 'zod';
 import { checkedTitle } from '../chat/commits/threads/thread-title.js';
-import { isGroupId } from '../chat/context/ids.js';
 import { conversationId, count, groupId, id, seq, time } from './line-fields.js';
 
 /** Maximum number of people per `followers` line, and of threads per `thread_positions` line. */
@@ -57,6 +56,3 @@ export const threadLines = [
       .max(threadsTogether),
   }),
 ] as const;
-
-const types: ReadonlySet<string> = new Set(threadLines.map((line) => line.shape.type.value));
-const fields = [...Object.keys(replyFields), 'topics', 'answers_read'];

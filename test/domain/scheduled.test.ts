@@ -387,20 +387,20 @@ it('refuses a UUID only while a node may be too old to cancel it', async () => {
 
 it('an export and a backup take them along, and the new server sends them', async () => {
   const ids = ['a', uuid, 'a:b/c="d"', 'x'.repeat(54), 'x'.repeat(55), 'x'.repeat(64)];
-    const { store, folder } = await storeInFolder();
-    const { chat, clock, join } = await startChat({ store, isMyTurn });
-    const [ann] = [await join('ann'), await join('ben')];
-    const request = { target: { username: 'ben' }, sendTime: clock.now + hour };
-    for (const id of ids) await chat.scheduled.schedule(ann, { ...request, id, text: id });
-    const text = await exportText(store);
-    const [imported, restored] = [await openStore(), await openStore()];
-    await importText(imported, text);
-    expect(bodyOf(await exportText(imported))).toEqual(bodyOf(text));
-    await restoreText(restored, await backupOf(folder));
-    clock.now += hour + ids.length;
-    for (const other of [imported, restored]) {
-      const { chat: moved } = await startChat({ store: other, clock, isMyTurn });
-      await moved.scheduler.round();
-      expect(await texts(moved, await login(moved, 'ben'))).toEqual(ids);
-    }
+  const { store, folder } = await storeInFolder();
+  const { chat, clock, join } = await startChat({ store, isMyTurn });
+  const [ann] = [await join('ann'), await join('ben')];
+  const request = { target: { username: 'ben' }, sendTime: clock.now + hour };
+  for (const id of ids) await chat.scheduled.schedule(ann, { ...request, id, text: id });
+  const text = await exportText(store);
+  const [imported, restored] = [await openStore(), await openStore()];
+  await importText(imported, text);
+  expect(bodyOf(await exportText(imported))).toEqual(bodyOf(text));
+  await restoreText(restored, await backupOf(folder));
+  clock.now += hour + ids.length;
+  for (const other of [imported, restored]) {
+    const { chat: moved } = await startChat({ store: other, clock, isMyTurn });
+    await moved.scheduler.round();
+    expect(await texts(moved, await login(moved, 'ben'))).toEqual(ids);
+  }
 });

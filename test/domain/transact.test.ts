@@ -14,7 +14,7 @@ import { LmdbStore } from '../../src/storage/lmdb/lmdb-store.js';
 import { silentLogger } from '../testkit/domain/test-chat.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
-const record = defineRecord<{ count: number }>('counter', 1, { count: kinds.number });
+const record = defineRecord<{ count: number }>('counter', { count: kinds.number });
 const counters = defineTable({ key: keyIn.user<[name: string]>('x'), record });
 const counter = counters.at('ann', 'a');
 
@@ -116,7 +116,7 @@ it('fires the later timers although one needs a pack that cannot be read', async
   const timers = new DurableTimers({
     context: { store, now: () => 10, logger: silentLogger } as never,
     name: 'test',
-    table: defineTable({ key: keyIn.service<[time: number]>('x'), record: defineRecord('timer', 1, {}) }),
+    table: defineTable({ key: keyIn.service<[time: number]>('x'), record: defineRecord('timer', {}) }),
     isMyTurn: () => true,
     inOrder: true,
     async fire(time) {

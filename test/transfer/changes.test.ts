@@ -2,14 +2,7 @@ import { expect, it } from 'vitest';
 import type { Caller, Message } from '../../src/chat/context/types.js';
 import type { CoreLine } from '../../src/export-format/export-line.js';
 import type { Chat } from '../../src/features/create-chat.js';
-import {
-  answersOf,
-  bodyOf,
-  exportText,
-  importText,
-  openStore,
-  sealed,
-} from '../testkit/data/transfer.js';
+import { answersOf, bodyOf, exportText, importText, openStore, sealed } from '../testkit/data/transfer.js';
 import { groupOf, write } from '../testkit/domain/group-requests.js';
 import { startNodesInMemory } from '../testkit/domain/memory-chat.js';
 import { login, say, startChat } from '../testkit/domain/test-chat.js';
@@ -100,4 +93,3 @@ it('an export has what has become of messages', async () => {
     await expect(importText(await openStore(), damaged)).rejects.toMatchObject({ code: 'DAMAGED' });
   }
 });
-

@@ -14,7 +14,6 @@ import { dyingAfter } from '../testkit/store/faulty-store.js';
 import { auditGroups } from '../testkit/store/group-audit.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 
-
 /** Two groups that are in use, whoever does what to them then. */
 const begun: readonly GroupStep[] = [
   { type: 'create', who: 'ann', at: 0, whom: 'ben', open: true },

@@ -3,14 +3,7 @@ import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import type { Email } from '../../src/features/messaging/notifications/email/mail-service.js';
 import { IdentityLinks } from '../../src/features/identity/single-sign-on/identities/identity-links.js';
 import type { CoreLine } from '../../src/export-format/export-line.js';
-import {
-  bodyOf,
-  exportText,
-  importText,
-  openStore,
-  sealed,
-  answersOf,
-} from '../testkit/data/transfer.js';
+import { bodyOf, exportText, importText, openStore, sealed, answersOf } from '../testkit/data/transfer.js';
 import { say, startChat } from '../testkit/domain/test-chat.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 

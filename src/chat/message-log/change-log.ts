@@ -24,8 +24,7 @@ type LogRange = RowRange<[string, number], ChangeRecord>;
 
 /** The writes that add an entry. `number`: one more than the number of the last entry. */
 export function logWrites(id: string, number: number, record: ChangeRecord): readonly Write[] {
-  // Programs without schema 3 can read deletions.
-  const value = tables.deletion.encode(record, record.changed ? 2 : 1);
+  const value = tables.deletion.encode(record);
   const put: Write = { type: 'put', key: tables.deletion.key(id, number), value };
   return number > logLength
     ? [put, { type: 'delete', key: tables.deletion.key(id, number - logLength) }]

@@ -1,6 +1,5 @@
 import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { Entry, Put, ReadRequest, Revision, Store } from '../../storage/kv/store.js';
-import { isGroupId } from '../context/ids.js';
 import { readRow, requestsOf, resultsOf } from '../store-access/read-rows.js';
 import type { Query, Results } from '../store-access/read-rows.js';
 import type { MessageRecord } from '../tables/tables.js';
@@ -78,10 +77,5 @@ export function decodeMessage({ key, value, revision }: Entry): StoredMessage {
 }
 
 export function putMessage(id: string, seq: number, record: MessageRecord): Put {
-  const { replyTo, forwardedFrom, editTime, files } = record;
-  const isPlain = replyTo === 0 && forwardedFrom === null && editTime === 0 && files.length === 0;
-  // Use the oldest version that can hold the message, because older programs may read it.
-  const untyped = record.thread > 0 || record.title !== '' ? 4 : isPlain ? (isGroupId(id) ? 2 : 1) : 3;
-  const value = tables.message.encode(record, record.teams ? 6 : record.content ? 5 : untyped);
-  return { type: 'put', key: tables.message.key(id, seq), value };
+  return { type: 'put', key: tables.message.key(id, seq), value: tables.message.encode(record) };
 }

@@ -63,7 +63,7 @@ export type PackTotals = {
 export const packTables = {
   pack: defineTable({
     key: keyIn.conversation<[number: number]>('lp'),
-    record: defineRecord<PackRecord>('pack', 1, {
+    record: defineRecord<PackRecord>('pack', {
       last: number,
       fileId: text,
       ends: listOf(number),
@@ -75,12 +75,12 @@ export const packTables = {
   /** Tells the feed which deletions of the same revision are the packer's (pack-fence.ts). Before all other rows of packs, so that the deletion of a conversation stops the packer first. */
   fence: defineTable({
     key: keyIn.conversation('lf'),
-    record: defineRecord<Watermark>('fence of packs', 1, { seq: number, turn: number }),
+    record: defineRecord<Watermark>('fence of packs', { seq: number, turn: number }),
     backup: false,
   }),
   mark: defineTable({
     key: keyIn.conversation('lm'),
-    record: defineRecord<MarkRecord>('mark of packs', 1, {
+    record: defineRecord<MarkRecord>('mark of packs', {
       seq: number,
       turn: number,
       generation: number,
@@ -91,33 +91,33 @@ export const packTables = {
   }),
   index: defineTable({
     key: keyIn.conversation<[axis: Axis, number: number]>('lr'),
-    record: defineRecord<IndexRecord>('index of a pack', 1, { blocks: bytes, filter: bytes, restored: flag }),
+    record: defineRecord<IndexRecord>('index of a pack', { blocks: bytes, filter: bytes, restored: flag }),
     backup: 'lasting',
   }),
   /** The ranges of side rows that one commit has deleted (tombstones.ts). */
   rangeTombstone: defineTable({
     key: keyIn.conversation<[number: number]>('lv'),
-    record: defineRecord<{ readonly ranges: Uint8Array }>('range tombstone', 1, { ranges: bytes }),
+    record: defineRecord<{ readonly ranges: Uint8Array }>('range tombstone', { ranges: bytes }),
   }),
   loose: defineTable({
     key: keyIn.conversation<[fileId: string]>('ll'),
-    record: defineRecord<LooseRecord>('loose pack', 1, { size: number, time: number }),
+    record: defineRecord<LooseRecord>('loose pack', { size: number, time: number }),
     backup: false,
   }),
   /** The rows of old uploads (upload-block.ts). Backups have the rows themselves, each chunk with its content. */
   uploads: defineTable({
     key: keyIn.file<[lastId: string]>('m'),
-    record: defineRecord<{ readonly block: Uint8Array }>('block of uploads', 1, { block: bytes }),
+    record: defineRecord<{ readonly block: Uint8Array }>('block of uploads', { block: bytes }),
     backup: false,
   }),
   /** The import during which messages may be packed (packable-import.ts). */
   packable: defineTable({
     key: keyIn.store('packable'),
-    record: defineRecord<{ readonly file: string }>('packable import', 1, { file: text }),
+    record: defineRecord<{ readonly file: string }>('packable import', { file: text }),
   }),
   totals: defineTable({
     key: keyIn.store('packs'),
-    record: defineRecord<PackTotals>('totals of packs', 1, {
+    record: defineRecord<PackTotals>('totals of packs', {
       messages: number,
       bytes: number,
       waiting: number,

@@ -26,8 +26,6 @@ type Committer = Pick<Store, 'read' | 'commit'>;
 type PutOptions = {
   /** Also erases the old record from the disk, as deletions do. */
   readonly erase?: boolean;
-  /** An older version of the record, for programs that don't know the newest. */
-  readonly version?: number;
 };
 
 /** Collects the checks and writes of one commit, which must stay within one partition. Reads do not see its writes. */
@@ -63,9 +61,9 @@ export class Transaction {
   }
 
   put<K extends KeyPart[], T>(place: RowRef<K, T>, record: NoInfer<T>, options: PutOptions = {}): void {
-    const { erase, version } = options;
+    const { erase } = options;
     this.schema = Math.max(this.schema, place.table.sinceSchema);
-    this.writes.push({ type: 'put', ...place.with(record, version), ...(erase && { erase }) });
+    this.writes.push({ type: 'put', ...place.with(record), ...(erase && { erase }) });
   }
 
   /** `check` and `put` for a row that was read elsewhere. */

@@ -1,5 +1,5 @@
 import type { ServiceRole, Time } from '../context/types.js';
-import { defineRecord, kinds } from './record.js';
+import { defineRecord, kinds, since } from './record.js';
 import { keyAs, keyIn, partitions } from './partitions.js';
 import { defineTable } from './table.js';
 
@@ -41,19 +41,13 @@ export type AccountRecord = {
   readonly statusExpireTime: Time;
 };
 
-/** The fields that version 4 has added, as they are until somebody sets them. */
+/** These fields until somebody sets them. */
 export const noProfileDetails = {
   title: '',
   timeZone: '',
   hidesTimeZone: false,
   statusExpireTime: 0,
 } as const;
-
-/** Whether the record needs version 4, and so schema 7. */
-export function hasProfileDetails(account: AccountRecord): boolean {
-  const { title, timeZone, hidesTimeZone, statusExpireTime } = account;
-  return title !== '' || timeZone !== '' || hidesTimeZone || statusExpireTime !== 0;
-}
 
 /** The fields of a new account that nobody has changed. */
 export const plainAccount = {
@@ -102,53 +96,29 @@ export type TaskRecord = {
 export const accountTables = {
   account: defineTable({
     key: keyAs<[folded: string]>(partitions.account),
-    record: defineRecord<AccountRecord>(
-      'account',
-      4,
-      {
-        id: text,
-        username: text,
-        passwordHash: text,
-        createTime: number,
-        state: oneOf('active', 'deleting', 'disabled', 'reserved'),
-        displayName: text,
-        status: text,
-        role: oneOf('owner', 'administrator', 'member', 'guest'),
-        silenced: flag,
-        hidesPresence: flag,
-        hidesTyping: flag,
-        hidesReading: flag,
-        picture: text,
-        title: text,
-        timeZone: text,
-        hidesTimeZone: flag,
-        statusExpireTime: number,
-      },
-      {
-        displayName: { since: 2, before: '' },
-        status: { since: 2, before: '' },
-        role: { since: 2, before: 'member' },
-        silenced: { since: 2, before: false },
-        hidesPresence: { since: 2, before: false },
-        hidesTyping: { since: 2, before: false },
-        hidesReading: { since: 3, before: false },
-        picture: { since: 3, before: '' },
-        title: { since: 4, before: '' },
-        timeZone: { since: 4, before: '' },
-        hidesTimeZone: { since: 4, before: false },
-        statusExpireTime: { since: 4, before: 0 },
-      },
-      (account) => {
-        if (hasProfileDetails(account)) return 4;
-        const fields = Object.keys(plainAccount) as (keyof typeof plainAccount)[];
-        const isPlain = fields.every((field) => account[field] === plainAccount[field]);
-        return isPlain && (account.state === 'active' || account.state === 'deleting') ? 1 : 3;
-      },
-    ),
+    record: defineRecord<AccountRecord>('account', {
+      id: text,
+      username: text,
+      passwordHash: text,
+      createTime: number,
+      state: oneOf('active', 'deleting', 'disabled', 'reserved'),
+      displayName: since(2, text, ''),
+      status: since(2, text, ''),
+      role: since(2, oneOf('owner', 'administrator', 'member', 'guest'), 'member'),
+      silenced: since(2, flag, false),
+      hidesPresence: since(2, flag, false),
+      hidesTyping: since(2, flag, false),
+      hidesReading: since(3, flag, false),
+      picture: since(3, text, ''),
+      title: since(4, text, ''),
+      timeZone: since(4, text, ''),
+      hidesTimeZone: since(4, flag, false),
+      statusExpireTime: since(4, number, 0),
+    }),
   }),
   profile: defineTable({
     key: keyIn.user('p'),
-    record: defineRecord<ProfileRecord>('profile', 1, {
+    record: defineRecord<ProfileRecord>('profile', {
       username: text,
       createTime: number,
       state: oneOf('active', 'deleting', 'disabled'),
@@ -157,24 +127,14 @@ export const accountTables = {
   }),
   task: defineTable({
     key: keyAs<[accountId: string]>(partitions.task),
-    record: defineRecord<TaskRecord>(
-      'task',
-      2,
-      {
-        kind: oneOf('delete', 'endSessions', 'deleteGroup'),
-        folded: text,
-        keepSession: text,
-        passwordHash: text,
-        accountId: text,
-        keepName: flag,
-        erase: flag,
-      },
-      {
-        accountId: { since: 2, before: '' },
-        keepName: { since: 2, before: false },
-        erase: { since: 2, before: false },
-      },
-      ({ accountId, keepName, erase }) => (accountId === '' && !keepName && !erase ? 1 : 2),
-    ),
+    record: defineRecord<TaskRecord>('task', {
+      kind: oneOf('delete', 'endSessions', 'deleteGroup'),
+      folded: text,
+      keepSession: text,
+      passwordHash: text,
+      accountId: since(2, text, ''),
+      keepName: since(2, flag, false),
+      erase: since(2, flag, false),
+    }),
   }),
 };

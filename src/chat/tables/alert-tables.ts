@@ -57,7 +57,7 @@ export function pageAgainTime(
 export const pageTables = {
   alert: defineTable({
     key: keyIn.conversation<[seq: number]>('us'),
-    record: defineRecord<PageRecord>('alert', 1, {
+    record: defineRecord<PageRecord>('alert', {
       lastAttempt: number,
       teams: listOf(text),
       pageAgainSeconds: number,
@@ -69,20 +69,20 @@ export const pageTables = {
   /** Exists exactly while the summary has a `reopenTime`. */
   reopening: defineTable({
     key: keyIn.conversation<[seq: number]>('uw'),
-    record: defineRecord<{ readonly time: Time }>('reopening', 1, { time: number }),
+    record: defineRecord<{ readonly time: Time }>('reopening', { time: number }),
   }),
   /** An acknowledged or expired message. It is listed as unresolved `until` then. */
   unresolved: defineTable({
     key: keyIn.conversation<[endTime: Time, seq: number]>('uu'),
-    record: defineRecord<{ readonly until: Time }>('unresolved alert', 1, { until: number }),
+    record: defineRecord<{ readonly until: Time }>('unresolved alert', { until: number }),
   }),
   /** The message's source will report a recovery. Until then, or until a person resolves it, it is listed as unresolved. */
   firing: defineTable({
     key: keyIn.conversation<[seq: number]>('uf'),
-    record: defineRecord<object>('firing alert', 1, {}),
+    record: defineRecord<object>('firing alert', {}),
   }),
   alertHistory: defineTable({
     key: keyIn.conversation<[createTime: Time, seq: number]>('uh'),
-    record: defineRecord<HistoryRecord>('past alert', 1, { acknowledgeTime: number, resolveTime: number }),
+    record: defineRecord<HistoryRecord>('past alert', { acknowledgeTime: number, resolveTime: number }),
   }),
 };

@@ -34,16 +34,16 @@ export type ReportedRecord = {
 export const blockTables = {
   block: defineTable({
     key: keyIn.user<[blockedId: string]>('b'),
-    record: defineRecord<BlockRecord>('block', 1, { createTime: number }),
+    record: defineRecord<BlockRecord>('block', { createTime: number }),
   }),
   blocking: defineTable({
     key: keyIn.user('bn'),
-    record: defineRecord<BlockingRecord>('count of blocks', 1, { count: number }),
+    record: defineRecord<BlockingRecord>('count of blocks', { count: number }),
     changeEvent: { list: 'blocks', always: true },
   }),
   report: defineTable({
     key: keyIn.conversation<[seq: number]>('q'),
-    record: defineRecord<ReportRecord>('report', 1, {
+    record: defineRecord<ReportRecord>('report', {
       reporters: listOf(number),
       reasons: listOf(text),
       times: listOf(number),
@@ -51,7 +51,7 @@ export const blockTables = {
   }),
   reported: defineTable({
     key: keyIn.conversation('qn'),
-    record: defineRecord<ReportedRecord>('list of reports', 1, {
+    record: defineRecord<ReportedRecord>('list of reports', {
       seqs: listOf(number),
       first: listOf(number),
     }),

@@ -1,6 +1,6 @@
 import type { Time } from '../context/types.js';
 import { keyIn } from './partitions.js';
-import { defineRecord, kinds } from './record.js';
+import { defineRecord, kinds, optionalSince } from './record.js';
 import { defineTable } from './table.js';
 
 const { text, number, flag } = kinds;
@@ -21,29 +21,19 @@ export type BotRecord = {
   readonly external?: boolean;
 };
 
-const bot = defineRecord<BotRecord>(
-  'bot',
-  2,
-  {
-    accountId: text,
-    username: text,
-    createTime: number,
-    resolves: flag,
-    available: flag,
-    external: flag,
-  },
-  { available: { since: 2, before: undefined }, external: { since: 2, before: undefined } },
-);
-
-/** Uses the oldest version that holds the record. */
-function encodeBot({ available = false, external = false, ...record }: BotRecord): Uint8Array {
-  return bot.encode(available || external ? { ...record, available, external } : record);
-}
+const bot = defineRecord<BotRecord>('bot', {
+  accountId: text,
+  username: text,
+  createTime: number,
+  resolves: flag,
+  available: optionalSince(2, flag, false),
+  external: optionalSince(2, flag, false),
+});
 
 /** The core needs it for the reach of tokens, and to decide who may write to a bot. */
 export const botTables = {
   bot: defineTable({
     key: keyIn.bots<[groupId: string, folded: string]>('b'),
-    record: { ...bot, encode: encodeBot },
+    record: bot,
   }),
 };

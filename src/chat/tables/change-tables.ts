@@ -1,13 +1,13 @@
 import type { Time } from '../context/types.js';
 import { keyIn } from './partitions.js';
-import { defineRecord, kinds } from './record.js';
+import { defineCompactRecord, defineRecord, kinds, optionalSince, since } from './record.js';
 import { defineTable } from './table.js';
 
 const { text, number, flag, listOf, maybe } = kinds;
 
 /**
- * Partition conversation: an entry of the change log. It names messages that were deleted for everyone or, since
- * schema 3, one message that was changed in another way. It does not say how.
+ * Partition conversation: an entry of the change log. It names messages that were deleted for everyone or
+ * one message that was changed in another way. It does not say how.
  */
 export type ChangeRecord = { readonly seqs: readonly number[]; readonly changed: boolean };
 
@@ -33,8 +33,8 @@ export type AnnotationRecord = {
   readonly emojis: readonly string[];
   readonly counts: readonly number[];
   /**
-   * Since schema 6: the ids of a poll's options in their order, so that the event for a vote needs no read. Every message
-   * with stored content has the field, by which an export finds its version.
+   * The ids of a poll's options in their order, so that the event for a vote needs no read. Every message
+   * with stored content has the field, by which an export finds urgent messages.
    */
   readonly optionIds?: readonly number[] | undefined;
 };
@@ -55,22 +55,20 @@ export type PinsRecord = {
   readonly times: readonly Time[];
 };
 
-const version = defineRecord<VersionRecord>('earlier text', 1, { text, time: number });
+const version = defineRecord<VersionRecord>('earlier text', { text, time: number });
 
 export const changeTables = {
   deletion: defineTable({
     key: keyIn.conversation<[number: number]>('d'),
-    record: defineRecord<ChangeRecord>(
-      'deletion',
-      2,
-      { seqs: listOf(number), changed: flag },
-      { changed: { since: 2, before: false } },
-    ),
+    record: defineCompactRecord<ChangeRecord>('deletion', {
+      seqs: listOf(number),
+      changed: since(2, flag, false),
+    }),
     backup: 'lasting',
   }),
   mergedChanges: defineTable({
     key: keyIn.conversation<[block: number]>('dm'),
-    record: defineRecord<MergedChangesRecord>('list of changes', 1, {
+    record: defineRecord<MergedChangesRecord>('list of changes', {
       numbers: listOf(number),
       revisions: listOf(number),
       deleted: listOf(maybe(number)),
@@ -80,20 +78,15 @@ export const changeTables = {
   }),
   annotation: defineTable({
     key: keyIn.conversation<[seq: number]>('e'),
-    record: defineRecord<AnnotationRecord>(
-      'change of a message',
-      2,
-      {
-        entry: number,
-        versions: number,
-        edits: listOf(text),
-        pinned: flag,
-        emojis: listOf(text),
-        counts: listOf(number),
-        optionIds: listOf(number),
-      },
-      { optionIds: { since: 2, before: undefined } },
-    ),
+    record: defineRecord<AnnotationRecord>('change of a message', {
+      entry: number,
+      versions: number,
+      edits: listOf(text),
+      pinned: flag,
+      emojis: listOf(text),
+      counts: listOf(number),
+      optionIds: optionalSince(2, listOf(number)),
+    }),
   }),
   version: defineTable({
     key: keyIn.conversation<[seq: number, number: number]>('f'),
@@ -108,18 +101,18 @@ export const changeTables = {
   /** `order`: increases with each reaction to the message. */
   reaction: defineTable({
     key: keyIn.conversation<[seq: number, emoji: string, order: number, accountId: string]>('r'),
-    record: defineRecord<ReactionRecord>('reaction', 1, { number }),
+    record: defineRecord<ReactionRecord>('reaction', { number }),
     backup: 'lasting',
   }),
   /** The same reaction, indexed by account. */
   reacted: defineTable({
     key: keyIn.conversation<[accountId: string, seq: number, emoji: string]>('o'),
-    record: defineRecord<ReactedRecord>('own reaction', 1, { order: number }),
+    record: defineRecord<ReactedRecord>('own reaction', { order: number }),
     backup: 'lasting',
   }),
   pins: defineTable({
     key: keyIn.conversation('k'),
-    record: defineRecord<PinsRecord>('list of pinned messages', 1, {
+    record: defineRecord<PinsRecord>('list of pinned messages', {
       seqs: listOf(number),
       people: listOf(number),
       times: listOf(number),

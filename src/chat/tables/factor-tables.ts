@@ -91,7 +91,7 @@ type StoredFactors = Omit<FactorsRecord, 'passkeys' | 'challenges' | 'wrongCodes
   readonly proofs: readonly Row[];
 };
 
-const stored = defineRecord<StoredFactors>('second factor', 1, {
+const stored = defineRecord<StoredFactors>('second factor', {
   secret: bytes,
   secretTime: number,
   lastStep: number,
@@ -124,7 +124,7 @@ export const noFactors: FactorsRecord = {
 export const factorTables = {
   loginTicket: defineTable({
     key: keyIn.user<[hash: string]>('lt'),
-    record: defineRecord<TicketRecord>('login ticket', 1, {
+    record: defineRecord<TicketRecord>('login ticket', {
       expireTime: number,
       origin: text,
       isKnown: kinds.flag,

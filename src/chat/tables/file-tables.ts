@@ -1,7 +1,6 @@
 import type { Time } from '../context/types.js';
 import { keyIn } from './partitions.js';
-import { defineRecord, kinds } from './record.js';
-import type { RecordType } from './record.js';
+import { defineCompactRecord, defineRecord, kinds, optionalSince, since } from './record.js';
 import { isStoredKind } from './stored-kind.js';
 import type { StoredKind } from './stored-kind.js';
 import { defineTable } from './table.js';
@@ -53,32 +52,21 @@ export type FilesOfMessageRecord = { readonly fileIds: readonly string[] };
 /** Partition conversation: a message with the file. The key names both. */
 export type MessageOfFileRecord = { readonly seq: number };
 
-const fileVersions = defineRecord<FileRecord>(
-  'file',
-  3,
-  {
-    ownerId: text,
-    name: text,
-    type: text,
-    size: number,
-    width: number,
-    height: number,
-    preview: flag,
-    state: oneOf('open', 'complete'),
-    keepsDetails: flag,
-    createTime: number,
-    useTime: number,
-    kind: maybe(isStoredKind),
-    reach: oneOf('all'),
-  },
-  { kind: { since: 2, before: null }, reach: { since: 3, before: undefined } },
-);
-
-/** A file without a kind or reach keeps the form that nodes of 0.3 read. */
-const file: RecordType<FileRecord> = {
-  ...fileVersions,
-  encode: (record) => fileVersions.encode(record, record.reach ? 3 : record.kind ? 2 : 1),
-};
+const file = defineCompactRecord<FileRecord>('file', {
+  ownerId: text,
+  name: text,
+  type: text,
+  size: number,
+  width: number,
+  height: number,
+  preview: flag,
+  state: oneOf('open', 'complete'),
+  keepsDetails: flag,
+  createTime: number,
+  useTime: number,
+  kind: since(2, maybe(isStoredKind), null),
+  reach: optionalSince(3, oneOf('all')),
+});
 
 /** Stands for the service's emoji where a file is said to be used. Everybody can read their files. */
 export const emojiUse = 'emoji';
@@ -91,28 +79,28 @@ export const fileTables = {
   }),
   piece: defineTable({
     key: keyIn.file<[number: number]>('p'),
-    record: defineRecord<ChunkRecord>(
-      'piece of a file',
-      2,
-      { name: text, size: number, hashes: bytes, time: number },
-      { time: { since: 2, before: 0 } },
-    ),
+    record: defineRecord<ChunkRecord>('piece of a file', {
+      name: text,
+      size: number,
+      hashes: bytes,
+      time: since(2, number, 0),
+    }),
     backup: 'lasting',
   }),
   fileUse: defineTable({
     key: keyIn.file<[conversationId: string]>('u'),
-    record: defineRecord<FileUseRecord>('use of a file', 1, { time: number }),
+    record: defineRecord<FileUseRecord>('use of a file', { time: number }),
     backup: 'lasting',
   }),
   /** `order`: of `latestFirst`. */
   filesOfMessage: defineTable({
     key: keyIn.conversation<[order: number]>('a'),
-    record: defineRecord<FilesOfMessageRecord>('files of a message', 1, { fileIds: listOf(text) }),
+    record: defineRecord<FilesOfMessageRecord>('files of a message', { fileIds: listOf(text) }),
     backup: 'lasting',
   }),
   messageOfFile: defineTable({
     key: keyIn.conversation<[fileId: string, seq: number]>('b'),
-    record: defineRecord<MessageOfFileRecord>('message of a file', 1, { seq: number }),
+    record: defineRecord<MessageOfFileRecord>('message of a file', { seq: number }),
     backup: 'lasting',
   }),
 };

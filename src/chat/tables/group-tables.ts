@@ -1,7 +1,7 @@
 import type { GroupPermission, MemberRole, NotificationLevel, Section, Time } from '../context/types.js';
 import { keyAs, keyIn, partitions } from './partitions.js';
 import type { Readable } from './readable-ranges.js';
-import { defineRecord, kinds } from './record.js';
+import { defineCompactRecord, defineRecord, kinds, optionalSince, since } from './record.js';
 import type { Senders } from './sender-blocks.js';
 import { defineTable } from './table.js';
 
@@ -111,7 +111,7 @@ export type GroupHeadRecord = {
   readonly threadTurn: number;
   /** Forwarded operations with a lower epoch are not applied (src/chat/writer/forwarding/fence.ts). */
   readonly epoch: number;
-  /** Since schema 6: a message has mentioned a team. An export needs to know that before it reads the messages. */
+  /** A message has mentioned a team. Only 0.6.0 reads this, to choose the version of an export. */
   readonly hasTeams?: boolean | undefined;
 };
 
@@ -166,7 +166,7 @@ export type InvitationRecord = {
 /** Partition conversation: marks a message that mentions a member. `sender`: the author's number. */
 export type MentionRecord = {
   readonly sender: number;
-  /** Since schema 6: the mentioned numbers, instead of the one in the key (message-log/mention-rows.ts). */
+  /** The mentioned numbers, instead of the one in the key (message-log/mention-rows.ts). */
   readonly members?: readonly number[] | undefined;
   /** With `members`: those whom the edit that wrote the row has added. */
   readonly added?: readonly number[] | undefined;
@@ -180,167 +180,102 @@ export type HandleRecord = { readonly groupId: string; readonly time: Time };
 export const groupTables = {
   groupEntry: defineTable({
     key: keyIn.user<[groupId: string]>('g'),
-    record: defineRecord<GroupEntryRecord>(
-      'entry of a group',
-      5,
-      {
-        readSeq: number,
-        notifications: oneOf('', 'all', 'mentions', 'none'),
-        notificationsUntil: number,
-        lastHidden: number,
-        joined: flag,
-        turn: number,
-        marked: oneOf('', 'unread', 'ended'),
-        markedAt: number,
-        answersRead: number,
-        threadsChecked: number,
-        threadsOpen: listOf(number),
-        section: oneOf('main', 'pinned', 'archive'),
-        sectionTime: number,
-        unreadFrom: number,
-        markVersion: number,
-      },
-      {
-        marked: { since: 2, before: '' },
-        markedAt: { since: 2, before: 0 },
-        answersRead: { since: 3, before: 0 },
-        threadsChecked: { since: 3, before: 0 },
-        threadsOpen: { since: 3, before: [] },
-        section: { since: 4, before: 'main' },
-        sectionTime: { since: 4, before: 0 },
-        unreadFrom: { since: 5, before: undefined },
-        markVersion: { since: 5, before: undefined },
-      },
-      (entry) => {
-        if (entry.markVersion) return 5;
-        if (entry.sectionTime > 0) return 4;
-        if (entry.answersRead > 0 || entry.threadsChecked > 0) return 3;
-        return entry.marked === '' ? 1 : 2;
-      },
-    ),
+    record: defineCompactRecord<GroupEntryRecord>('entry of a group', {
+      readSeq: number,
+      notifications: oneOf('', 'all', 'mentions', 'none'),
+      notificationsUntil: number,
+      lastHidden: number,
+      joined: flag,
+      turn: number,
+      marked: since(2, oneOf('', 'unread', 'ended'), ''),
+      markedAt: since(2, number, 0),
+      answersRead: since(3, number, 0),
+      threadsChecked: since(3, number, 0),
+      threadsOpen: since(3, listOf(number), []),
+      section: since(4, oneOf('main', 'pinned', 'archive'), 'main'),
+      sectionTime: since(4, number, 0),
+      unreadFrom: optionalSince(5, number, 0),
+      markVersion: optionalSince(5, number, 0),
+    }),
     export: 'custom',
   }),
   group: defineTable({
     key: keyIn.conversation('g'),
-    record: defineRecord<GroupRecord>(
-      'group',
-      6,
-      {
-        title: text,
-        topic: text,
-        handle: text,
-        createTime: number,
-        join: oneOf('open', 'invited'),
-        history: oneOf('all', 'sinceJoining'),
-        posting: oneOf('all', 'moderators'),
-        adding: oneOf('all', 'moderators'),
-        owners: listOf(number),
-        moderators: listOf(number),
-        newcomers: listOf(number),
-        readersFrom: number,
-        allReadersFrom: number,
-        retentionDays: number,
-        retentionFixed: flag,
-        picture: text,
-        topics: flag,
-        preview: flag,
-        readOnly: flag,
-        archivePreview: flag,
-      },
-      {
-        readersFrom: { since: 2, before: 0 },
-        allReadersFrom: { since: 2, before: 0 },
-        retentionDays: { since: 3, before: 0 },
-        retentionFixed: { since: 3, before: false },
-        picture: { since: 3, before: '' },
-        topics: { since: 4, before: false },
-        preview: { since: 5, before: false },
-        readOnly: { since: 5, before: false },
-        archivePreview: { since: 6, before: false },
-      },
-      (group) => {
-        if (group.archivePreview) return 6;
-        if (group.preview || group.readOnly) return 5;
-        if (group.topics) return 4;
-        if (group.retentionDays > 0 || group.picture !== '') return 3;
-        return group.readersFrom > 0 ? 2 : 1;
-      },
-    ),
+    record: defineRecord<GroupRecord>('group', {
+      title: text,
+      topic: text,
+      handle: text,
+      createTime: number,
+      join: oneOf('open', 'invited'),
+      history: oneOf('all', 'sinceJoining'),
+      posting: oneOf('all', 'moderators'),
+      adding: oneOf('all', 'moderators'),
+      owners: listOf(number),
+      moderators: listOf(number),
+      newcomers: listOf(number),
+      readersFrom: since(2, number, 0),
+      allReadersFrom: since(2, number, 0),
+      retentionDays: since(3, number, 0),
+      retentionFixed: since(3, flag, false),
+      picture: since(3, text, ''),
+      topics: since(4, flag, false),
+      preview: since(5, flag, false),
+      readOnly: since(5, flag, false),
+      archivePreview: since(6, flag, false),
+    }),
   }),
   groupHead: defineTable({
     key: keyIn.conversation('hg'),
-    record: defineRecord<GroupHeadRecord>(
-      'head of a group',
-      5,
-      {
-        seq: number,
-        lastTime: number,
-        closed: flag,
-        deletions: number,
-        memberCount: number,
-        lastNumber: number,
-        changes: number,
-        lastMention: number,
-        senders: bytes,
-        reports: number,
-        threadTurn: number,
-        epoch: number,
-        hasTeams: flag,
-      },
-      {
-        reports: { since: 2, before: 0 },
-        threadTurn: { since: 3, before: 0 },
-        epoch: { since: 4, before: 0 },
-        hasTeams: { since: 5, before: undefined },
-      },
-      (head) => {
-        if (head.hasTeams) return 5;
-        if (head.epoch > 0) return 4;
-        if (head.threadTurn > 0) return 3;
-        return head.reports === 0 ? 1 : 2;
-      },
-    ),
+    record: defineCompactRecord<GroupHeadRecord>('head of a group', {
+      seq: number,
+      lastTime: number,
+      closed: flag,
+      deletions: number,
+      memberCount: number,
+      lastNumber: number,
+      changes: number,
+      lastMention: number,
+      senders: bytes,
+      reports: since(2, number, 0),
+      threadTurn: since(3, number, 0),
+      epoch: since(4, number, 0),
+      hasTeams: optionalSince(5, flag),
+    }),
   }),
   member: defineTable({
     key: keyIn.conversation<[folded: string]>('p'),
-    record: defineRecord<MemberRecord>(
-      'member',
-      2,
-      {
-        accountId: text,
-        username: text,
-        number,
-        role: oneOf('owner', 'moderator', 'member'),
-        state: oneOf('in', 'left', 'removed', 'banned'),
-        turn: number,
-        since: number,
-        readable: listOf(number),
-        readBefore: listOf(number),
-      },
-      { readBefore: { since: 2, before: [] } },
-    ),
+    record: defineRecord<MemberRecord>('member', {
+      accountId: text,
+      username: text,
+      number,
+      role: oneOf('owner', 'moderator', 'member'),
+      state: oneOf('in', 'left', 'removed', 'banned'),
+      turn: number,
+      since: number,
+      readable: listOf(number),
+      readBefore: since(2, listOf(number), []),
+    }),
   }),
   person: defineTable({
     key: keyIn.conversation<[number: number]>('n'),
-    record: defineRecord<PersonRecord>('person', 1, { accountId: text, username: text }),
+    record: defineRecord<PersonRecord>('person', { accountId: text, username: text }),
   }),
   senders: defineTable({
     key: keyIn.conversation<[block: number]>('s'),
-    record: defineRecord<{ readonly senders: Senders }>('senders', 1, { senders: bytes }),
+    record: defineRecord<{ readonly senders: Senders }>('senders', { senders: bytes }),
   }),
   mention: defineTable({
     key: keyIn.conversation<[number: number, seq: number]>('x'),
-    record: defineRecord<MentionRecord>(
-      'mention',
-      2,
-      { sender: number, members: listOf(number), added: listOf(number) },
-      { members: { since: 2, before: undefined }, added: { since: 2, before: undefined } },
-    ),
+    record: defineRecord<MentionRecord>('mention', {
+      sender: number,
+      members: optionalSince(2, listOf(number)),
+      added: optionalSince(2, listOf(number)),
+    }),
     backup: 'lasting',
   }),
   invitation: defineTable({
     key: keyIn.conversation<[id: string]>('v'),
-    record: defineRecord<InvitationRecord>('invitation', 1, {
+    record: defineRecord<InvitationRecord>('invitation', {
       creator: number,
       createTime: number,
       expireTime: number,
@@ -351,6 +286,6 @@ export const groupTables = {
   }),
   handle: defineTable({
     key: keyAs<[folded: string]>(partitions.handle),
-    record: defineRecord<HandleRecord>('handle', 1, { groupId: text, time: number }),
+    record: defineRecord<HandleRecord>('handle', { groupId: text, time: number }),
   }),
 };

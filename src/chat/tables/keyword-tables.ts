@@ -8,7 +8,7 @@ export type KeywordsRecord = { readonly words: readonly string[] };
 export const keywordTables = {
   keywords: defineTable({
     key: keyIn.user('kw'),
-    record: defineRecord<KeywordsRecord>('list of keywords', 1, { words: kinds.listOf(kinds.text) }),
+    record: defineRecord<KeywordsRecord>('list of keywords', { words: kinds.listOf(kinds.text) }),
     changeEvent: 'keywords',
     accountExport: {
       position: 40,

@@ -1,12 +1,11 @@
 import type { EscalationPolicy, EscalationRules, EscalationStep } from '../../model/content/urgent.js';
 import { keyIn } from './partitions.js';
-import { defineRecord, kinds } from './record.js';
+import { defineRecord, kinds, optionalSince } from './record.js';
 import { fieldsOf } from './stored-content.js';
 import { defineTable } from './table.js';
 
 const { text, number, flag, listOf, oneOf } = kinds;
 
-/** The optional fields need schema 8. */
 export type PolicyStep = Pick<EscalationStep, 'afterSeconds' | 'teams' | 'nextIn' | 'email'> & {
   /** Numbers of members. */
   readonly people: readonly number[];
@@ -56,17 +55,6 @@ export function hasNames({ people, teams, nextIn = [], shared }: PolicyStep): bo
   return people.length + teams.length + nextIn.length + (shared?.accountIds.length ?? 0) > 0;
 }
 
-/** Whether a channel's policy needs schema 8, and version 8 of the export format. */
-export function isExtendedPolicy({
-  repeats,
-  shared,
-  steps,
-}: Pick<EscalationPolicy, 'repeats' | 'shared'> & {
-  readonly steps: readonly Pick<EscalationStep, 'nextIn'>[];
-}): boolean {
-  return repeats !== undefined || shared !== undefined || steps.some(({ nextIn }) => nextIn !== undefined);
-}
-
 function optionalNumber(value: unknown): value is number | undefined {
   return value === undefined || number(value);
 }
@@ -74,31 +62,20 @@ function optionalNumber(value: unknown): value is number | undefined {
 export const policyTables = {
   escalationPolicy: defineTable({
     key: keyIn.conversation('up'),
-    record: defineRecord<PolicyRecord>(
-      'escalation policy',
-      3,
-      {
-        senders: oneOf('members', 'admins', 'nobody'),
-        repeatSeconds: number,
-        steps: listOf(isPolicyStep),
-        pageAgainSeconds: optionalNumber,
-        repeats: optionalNumber,
-        repeatAfterSeconds: optionalNumber,
-        shared: (value): value is string | undefined => value === undefined || text(value),
-      },
-      {
-        pageAgainSeconds: { since: 2, before: undefined },
-        repeats: { since: 3, before: undefined },
-        repeatAfterSeconds: { since: 3, before: undefined },
-        shared: { since: 3, before: undefined },
-      },
-      (record) => (isExtendedPolicy(record) ? 3 : record.pageAgainSeconds === undefined ? 1 : 2),
-    ),
+    record: defineRecord<PolicyRecord>('escalation policy', {
+      senders: oneOf('members', 'admins', 'nobody'),
+      repeatSeconds: number,
+      steps: listOf(isPolicyStep),
+      pageAgainSeconds: optionalSince(2, optionalNumber),
+      repeats: optionalSince(3, optionalNumber),
+      repeatAfterSeconds: optionalSince(3, optionalNumber),
+      shared: optionalSince(3, (value): value is string | undefined => value === undefined || text(value)),
+    }),
   }),
   /** A channel that begins to use the policy rewrites this row, so that a concurrent deletion notices the channel. */
   sharedPolicy: defineTable({
     key: keyIn.service<[name: string]>('ups'),
-    record: defineRecord<SharedPolicyRecord>('shared escalation policy', 1, {
+    record: defineRecord<SharedPolicyRecord>('shared escalation policy', {
       repeatSeconds: number,
       steps: listOf(isSharedStep),
       pageAgainSeconds: optionalNumber,

@@ -14,7 +14,7 @@ export type PreferencesRecord = {
 export const preferenceTables = {
   preferences: defineTable({
     key: keyIn.user('pf'),
-    record: defineRecord<PreferencesRecord>('preferences', 1, {
+    record: defineRecord<PreferencesRecord>('preferences', {
       layout: kinds.oneOf('', ...layoutNames),
     }),
     changeEvent: 'preferences',

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { pack } from 'msgpackr';
-import { defineRecord, kinds } from './record.js';
+import { pack, unpack } from 'msgpackr';
+import { defineCompactRecord, defineRecord, kinds, optionalSince, since } from './record.js';
 
-const pet = defineRecord<{ readonly name: string; readonly age: number | null }>('pet', 2, {
+const pet = defineRecord<{ readonly name: string; readonly age: number | null }>('pet', {
   name: kinds.text,
-  age: kinds.maybe(kinds.number),
+  age: since(2, kinds.maybe(kinds.number), null),
 });
 
 it('decodes what it encodes', () => {
@@ -29,19 +29,47 @@ it.each([
   expect(() => pet.decode(bytes)).toThrow(expect.objectContaining({ code: 'CORRUPT' }));
 });
 
-const nextPet = defineRecord<{ readonly name: string; readonly age: number | null; readonly tame: boolean }>(
-  'pet',
-  3,
-  { name: kinds.text, age: kinds.maybe(kinds.number), tame: kinds.flag },
-  { tame: { since: 3, before: true } },
+type NextPet = {
+  readonly name: string;
+  readonly age: number | null;
+  readonly tricks: readonly string[];
+  readonly tame?: boolean;
+  readonly owner?: string;
+  readonly chip?: number;
+};
+
+const nextFields = {
+  name: kinds.text,
+  age: since(2, kinds.maybe(kinds.number), null),
+  tricks: since(3, kinds.listOf(kinds.text), []),
+  tame: optionalSince(4, kinds.flag, false),
+  owner: optionalSince(5, kinds.text),
+  chip: optionalSince(6, kinds.number),
+};
+const nextPet = defineRecord<NextPet>('pet', nextFields);
+const compactPet = defineCompactRecord<NextPet>('pet', nextFields);
+const rex = { name: 'Rex', age: null, tricks: [] };
+
+it('reads older versions with the defaults', () => {
+  expect(nextPet.decode(pack([1, 'Rex']))).toEqual(rex);
+  expect(nextPet.decode(pet.encode({ name: 'Rex', age: 3 }))).toEqual({ ...rex, age: 3 });
+});
+
+it.each<[Partial<NextPet>, unknown[], unknown[]]>([
+  [{}, [3, 'Rex', null, []], [1, 'Rex']],
+  [{ age: 0 }, [3, 'Rex', 0, []], [2, 'Rex', 0]],
+  [{ tricks: ['sit'] }, [3, 'Rex', null, ['sit']], [3, 'Rex', null, ['sit']]],
+  [{ tame: false }, [3, 'Rex', null, []], [1, 'Rex']],
+  [{ owner: '' }, [5, 'Rex', null, [], false, ''], [5, 'Rex', null, [], false, '']],
+])(
+  'leaves out unused optional fields at the end, and a compact record also defaults: %j',
+  (change, ...stored) => {
+    expect([nextPet, compactPet].map((type): unknown => unpack(type.encode({ ...rex, ...change })))).toEqual(
+      stored,
+    );
+  },
 );
 
-it('the next version reads what this one has written, and writes what this one reads', () => {
-  const rex = { name: 'Rex', age: 3 };
-  expect(nextPet.decode(pet.encode(rex))).toEqual({ ...rex, tame: true });
-  expect(pet.decode(nextPet.encode({ ...rex, tame: false }, 2))).toEqual(rex);
-  expect(nextPet.decode(nextPet.encode({ ...rex, tame: false }))).toEqual({ ...rex, tame: false });
-  expect(() => pet.decode(nextPet.encode({ ...rex, tame: false }))).toThrow(
-    expect.objectContaining({ code: 'CORRUPT' }),
-  );
+it('does not write a record that it could not read', () => {
+  expect(() => nextPet.encode({ ...rex, chip: 7 })).toThrow('version 6 of a pet needs its owner');
 });

@@ -39,49 +39,73 @@ function fromMarkSafe(value: unknown): unknown {
 
 /** Encodes and decodes records of one type as MessagePack: `[version, field, field, …]`. */
 export type RecordType<T> = {
-  /** Default of `version`: the oldest that can hold the record, because older programs may read it. */
-  encode(record: T, version?: number): Uint8Array;
+  encode(record: T): Uint8Array;
   /** Reads all versions. Throws StoreError `CORRUPT` for invalid bytes. */
   decode(bytes: Uint8Array): T;
 };
 
-/**
- * Fields that were added later. `since`: the first version with the field. `before`: its value in older
- * records.
- */
-type Added<T> = { readonly [K in keyof T]?: { readonly since: number; readonly before: T[K] } };
+type Field<T> = {
+  readonly kind: Kind<T>;
+  /** The first version of the record that has the field. */
+  readonly version: number;
+  /** An optional field is read as undefined from older versions, and any other as `blank`. */
+  readonly isOptional: boolean;
+  /** Stored in place of undefined. */
+  readonly blank: T | undefined;
+};
+
+/** Fields are stored in this order. Add new ones at the end with `since` or `optionalSince`, and never reorder them. */
+type Fields<T> = { readonly [K in keyof T]-?: Kind<T[K]> | Field<T[K]> };
+
+/** A field that `version` of its record has added. `before`: its value in older records. */
+export function since<T>(version: number, kind: Kind<T>, before: NoInfer<T>): Field<T> {
+  return { kind, version, isOptional: false, blank: before };
+}
 
 /**
- * Fields are stored in this order. Add new fields at the end with a new version, and never reorder them.
- * `oldestVersion`: of those that can hold a record. Default: the newest whose added fields are defined.
+ * Like `since`, for a field that is undefined in older records. Unused optional fields at the end of a record aren't
+ * stored, so the previous release can read a record that doesn't use a new one. `blank` counts as unused, and is stored
+ * if only a later field is used.
  */
-export function defineRecord<T extends object>(
-  name: string,
-  version: number,
-  fields: { readonly [K in keyof T]-?: Kind<T[K]> },
-  added: Added<T> = {},
-  oldestVersion?: (record: T) => number,
-): RecordType<T> {
-  const names = Object.keys(fields) as (keyof T)[];
-  const checks = names.map((field) => fields[field]);
-  /** The names of the fields in each version, starting with version 1. */
-  const versions = Array.from({ length: version }, (_, i) =>
-    names.filter((field) => (added[field]?.since ?? 1) <= i + 1),
+export function optionalSince<T>(version: number, kind: Kind<T>, blank?: NoInfer<T>): Field<T> {
+  return { kind, version, isOptional: true, blank };
+}
+
+export function defineRecord<T extends object>(name: string, fields: Fields<T>): RecordType<T> {
+  return recordType(name, fields, false);
+}
+
+/** For numerous or often written rows: the added fields at the end aren't stored while they have their defaults. */
+export function defineCompactRecord<T extends object>(name: string, fields: Fields<T>): RecordType<T> {
+  return recordType(name, fields, true);
+}
+
+function recordType<T extends object>(name: string, declared: Fields<T>, isCompact: boolean): RecordType<T> {
+  const names = Object.keys(declared) as (keyof T)[];
+  const fields = Object.values<Kind<unknown> | Field<unknown>>(declared).map((field) =>
+    typeof field === 'function' ? since(1, field, undefined) : field,
   );
-  const defaults = Object.fromEntries(names.map((field) => [field, added[field]?.before])) as Partial<T>;
-  const optional = versions.map((_, i) =>
-    names.find((field) => added[field]?.since === i + 1 && defaults[field] === undefined),
-  );
-  const versionOf =
-    oldestVersion ??
-    ((record: T) =>
-      optional.findLastIndex((field) => field === undefined || record[field] !== undefined) + 1);
+  const newest = fields.at(-1)?.version ?? 1;
+  /** The fields of each version, starting with version 1. */
+  const versions = Array.from({ length: newest }, (_, i) => fields.filter(({ version }) => version <= i + 1));
+  const defaults = fields.map(({ isOptional, blank }) => (isOptional ? undefined : blank));
   let layout: Layout<T> | undefined;
   return {
-    encode: (record, as = versionOf(record)) => {
-      const values = (layout ??= layoutOf(names)).valuesOf(as, record);
-      values.length = 1 + (versions[as - 1] ?? names).length;
-      for (let i = 1; i < values.length; i += 1) values[i] = markSafe(values[i]);
+    encode: (record) => {
+      const values = (layout ??= layoutOf(names)).valuesOf(record);
+      const last = fields.findLast(
+        (field, i) => !(isCompact || field.isOptional) || !isBlank(values[i + 1], field.blank),
+      );
+      const version = last?.version ?? 1;
+      const stored = versions[version - 1] ?? fields;
+      values[0] = version;
+      values.length = 1 + stored.length;
+      stored.forEach(({ kind, isOptional, blank }, i) => {
+        const value = values[i + 1] === undefined ? blank : values[i + 1];
+        if (isOptional && value === undefined && !kind(value))
+          throw new TypeError(`version ${version} of a ${name} needs its ${String(names[i])}`);
+        values[i + 1] = markSafe(value);
+      });
       return pack(values);
     },
     decode: (bytes) => {
@@ -91,35 +115,40 @@ export function defineRecord<T extends object>(
       } catch (cause) {
         throw new StoreError('CORRUPT', `a stored ${name} cannot be decoded`, { cause });
       }
-      const stored: unknown = Array.isArray(values) ? values[0] : undefined;
-      const there = typeof stored === 'number' ? versions[stored - 1] : undefined;
-      if (!Array.isArray(values) || !there || values.length !== there.length + 1) {
-        throw new StoreError('CORRUPT', `a stored ${name} is not of version ${version}`);
+      const version: unknown = Array.isArray(values) ? values[0] : undefined;
+      const stored = typeof version === 'number' ? versions[version - 1] : undefined;
+      if (!Array.isArray(values) || !stored || values.length !== stored.length + 1) {
+        throw new StoreError('CORRUPT', `a stored ${name} is not of version ${newest}`);
       }
-      for (let i = 0; i < there.length; i += 1) {
-        const check = checks[i];
+      for (let i = 0; i < stored.length; i += 1) {
+        const kind = stored[i]?.kind;
         const raw: unknown = values[i + 1];
-        const value = check === kinds.bytes ? raw : fromMarkSafe(raw);
-        const field = names[i];
-        if (field === undefined || !check?.(value)) {
-          throw new StoreError('CORRUPT', `the ${String(field)} of a stored ${name} is malformed`);
+        const value = kind === kinds.bytes ? raw : fromMarkSafe(raw);
+        if (!kind?.(value)) {
+          throw new StoreError('CORRUPT', `the ${String(names[i])} of a stored ${name} is malformed`);
         }
         values[i + 1] = value;
       }
-      for (const field of names.slice(there.length)) values.push(defaults[field]);
+      for (let i = stored.length; i < fields.length; i += 1) values.push(defaults[i]);
       return (layout ??= layoutOf(names)).recordOf(values);
     },
   };
 }
 
-/** The values begin with the version. */
-type Layout<T> = { valuesOf(version: number, record: T): unknown[]; recordOf(values: readonly unknown[]): T };
+/** The only list that can be a default is the empty one. */
+function isBlank(value: unknown, blank: unknown): boolean {
+  if (value === undefined || value === blank) return true;
+  return Array.isArray(blank) && Array.isArray(value) && value.length === 0;
+}
+
+/** The values begin with a place for the version. */
+type Layout<T> = { valuesOf(record: T): unknown[]; recordOf(values: readonly unknown[]): T };
 
 /** V8 optimizes code that names each field, but not one loop that serves all types of records. */
 function layoutOf<T>(names: readonly (keyof T)[]): Layout<T> {
   const quoted = names.map((field) => JSON.stringify(field));
   const make = compileFunction(`return {
-    valuesOf: (version, record) => [version, ${quoted.map((field) => `record[${field}]`).join()}],
+    valuesOf: (record) => [0, ${quoted.map((field) => `record[${field}]`).join()}],
     recordOf: (values) => ({ ${quoted.map((field, i) => `${field}: values[${i + 1}]`).join()} }),
   };`) as () => Layout<T>;
   return make();

@@ -1,7 +1,7 @@
 import type { WeeklyWindow } from '../../model/content/on-call.js';
 import type { Time } from '../context/types.js';
 import { keyIn } from './partitions.js';
-import { defineRecord, kinds } from './record.js';
+import { defineRecord, kinds, optionalSince } from './record.js';
 import { defineTable } from './table.js';
 
 const { text, number, flag, listOf, maybe } = kinds;
@@ -66,13 +66,6 @@ export function teamOfEntry(entry: string): string | undefined {
   return entry.startsWith('@') ? entry.slice(1) : undefined;
 }
 
-/** Whether a schedule has anything that needs schema 8. */
-export function isExtendedSchedule({ layers, planned }: ScheduleRecord): boolean {
-  const isExtended = ([entries, , , , options]: StoredLayer): boolean =>
-    options !== undefined || entries.some((entry) => teamOfEntry(entry) !== undefined);
-  return planned !== undefined || layers.some(isExtended);
-}
-
 function isOptions(value: unknown): value is LayerOptions {
   return Array.isArray(value) && value.length === 4 && value.every((one, i) => (i < 2 ? text : flag)(one));
 }
@@ -106,42 +99,31 @@ export function isRoster(value: unknown): value is Roster {
 export const scheduleTables = {
   schedule: defineTable({
     key: keyIn.service<[name: string]>('oc'),
-    record: defineRecord<ScheduleRecord>(
-      'on-call schedule',
-      2,
-      {
-        name: text,
-        timeZone: text,
-        layers: listOf(isLayer),
-        ownerIds: listOf(text),
-        version: number,
-        lastOverride: number,
-        planned: isPlan,
-      },
-      { planned: { since: 2, before: undefined } },
-      (record) => (isExtendedSchedule(record) ? 2 : 1),
-    ),
+    record: defineRecord<ScheduleRecord>('on-call schedule', {
+      name: text,
+      timeZone: text,
+      layers: listOf(isLayer),
+      ownerIds: listOf(text),
+      version: number,
+      lastOverride: number,
+      planned: optionalSince(2, isPlan),
+    }),
   }),
   /** Ordered by their ends, so that a lookup skips those that are over. */
   override: defineTable({
     key: keyIn.service<[name: string, end: Time, number: number]>('oco'),
-    record: defineRecord<OverrideRecord>(
-      'override of a schedule',
-      2,
-      {
-        number,
-        accountId: text,
-        start: number,
-        end: number,
-        replaces: text,
-      },
-      { replaces: { since: 2, before: undefined } },
-    ),
+    record: defineRecord<OverrideRecord>('override of a schedule', {
+      number,
+      accountId: text,
+      start: number,
+      end: number,
+      replaces: optionalSince(2, text),
+    }),
   }),
   /** Ordered by their ends too. */
   pastSettings: defineTable({
     key: keyIn.service<[name: string, until: Time]>('ocp'),
-    record: defineRecord<PastSettings>('past settings of a schedule', 1, {
+    record: defineRecord<PastSettings>('past settings of a schedule', {
       until: number,
       timeZone: text,
       layers: listOf(isLayer),
@@ -151,6 +133,6 @@ export const scheduleTables = {
   /** Who has reserved a name for a schedule. It outlasts the schedule, like the reservation. */
   scheduleCreator: defineTable({
     key: keyIn.service<[name: string]>('occ'),
-    record: defineRecord<{ readonly accountId: string }>('creator of a schedule', 1, { accountId: text }),
+    record: defineRecord<{ readonly accountId: string }>('creator of a schedule', { accountId: text }),
   }),
 };

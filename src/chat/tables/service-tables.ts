@@ -1,6 +1,6 @@
 import type { ServiceRole, ServiceSettings, Suspension, Time } from '../context/types.js';
 import { keyIn } from './partitions.js';
-import { defineRecord, kinds } from './record.js';
+import { defineRecord, kinds, optionalSince, since } from './record.js';
 import { defineTable } from './table.js';
 
 const { text, number, flag, listOf, oneOf } = kinds;
@@ -37,7 +37,6 @@ export type ServiceInvitationRecord = {
   readonly role: ServiceRole;
   /** Works only while the service has no owner. */
   readonly first: boolean;
-  /** Since schema 6. */
   readonly groups?: readonly Admission[] | undefined;
 };
 
@@ -90,7 +89,7 @@ export type LogRecord = {
 /** `open` is also the stored form of `local`. `SettingsStore` tells them apart. */
 export type SettingsRecord = ServiceSettings & { readonly registration: 'open' | 'invited' | 'closed' };
 
-const log = defineRecord<LogRecord>('entry of the audit log', 1, {
+const log = defineRecord<LogRecord>('entry of the audit log', {
   time: number,
   by: oneOf('account', 'operator', 'nobody'),
   actorId: text,
@@ -107,7 +106,7 @@ const log = defineRecord<LogRecord>('entry of the audit log', 1, {
 export const serviceTables = {
   staff: defineTable({
     key: keyIn.service('r'),
-    record: defineRecord<StaffRecord>('staff', 1, {
+    record: defineRecord<StaffRecord>('staff', {
       accountIds: listOf(text),
       usernames: listOf(text),
       roles: listOf(oneOf('owner', 'administrator')),
@@ -115,7 +114,7 @@ export const serviceTables = {
   }),
   suspension: defineTable({
     key: keyIn.service<[accountId: string]>('u'),
-    record: defineRecord<Suspension>('suspension', 1, {
+    record: defineRecord<Suspension>('suspension', {
       provider: text,
       cause: oneOf('token_refused', 'logout', 'not_admitted'),
       createTime: number,
@@ -123,7 +122,7 @@ export const serviceTables = {
   }),
   holds: defineTable({
     key: keyIn.service('l'),
-    record: defineRecord<HoldsRecord>('legal holds', 1, {
+    record: defineRecord<HoldsRecord>('legal holds', {
       ids: listOf(text),
       names: listOf(text),
       times: listOf(number),
@@ -132,41 +131,31 @@ export const serviceTables = {
   }),
   settings: defineTable({
     key: keyIn.service('p'),
-    record: defineRecord<SettingsRecord>(
-      'settings',
-      2,
-      {
-        registration: oneOf('open', 'invited', 'closed'),
-        invitationDays: number,
-        invitationUses: number,
-        logDays: number,
-        secondFactor: oneOf('optional', 'administrators', 'everybody'),
-        secondFactorTime: number,
-      },
-      { secondFactor: { since: 2, before: 'optional' }, secondFactorTime: { since: 2, before: 0 } },
-    ),
+    record: defineRecord<SettingsRecord>('settings', {
+      registration: oneOf('open', 'invited', 'closed'),
+      invitationDays: number,
+      invitationUses: number,
+      logDays: number,
+      secondFactor: since(2, oneOf('optional', 'administrators', 'everybody'), 'optional'),
+      secondFactorTime: since(2, number, 0),
+    }),
   }),
   serviceInvitation: defineTable({
     key: keyIn.service<[id: string]>('v'),
-    record: defineRecord<ServiceInvitationRecord>(
-      'invitation to the service',
-      2,
-      {
-        creator: text,
-        createTime: number,
-        expireTime: number,
-        maxUses: number,
-        uses: number,
-        role: oneOf('owner', 'administrator', 'member', 'guest'),
-        first: flag,
-        groups: listOf(isAdmission),
-      },
-      { groups: { since: 2, before: undefined } },
-    ),
+    record: defineRecord<ServiceInvitationRecord>('invitation to the service', {
+      creator: text,
+      createTime: number,
+      expireTime: number,
+      maxUses: number,
+      uses: number,
+      role: oneOf('owner', 'administrator', 'member', 'guest'),
+      first: flag,
+      groups: optionalSince(2, listOf(isAdmission)),
+    }),
   }),
   reset: defineTable({
     key: keyIn.service<[accountId: string]>('w'),
-    record: defineRecord<ResetRecord>('reset of a password', 1, {
+    record: defineRecord<ResetRecord>('reset of a password', {
       secret: text,
       username: text,
       expireTime: number,
@@ -174,7 +163,7 @@ export const serviceTables = {
   }),
   logHead: defineTable({
     key: keyIn.service('h'),
-    record: defineRecord<LogHeadRecord>('end of the audit log', 1, { last: number, lastTime: number }),
+    record: defineRecord<LogHeadRecord>('end of the audit log', { last: number, lastTime: number }),
   }),
   log: defineTable({
     key: keyIn.service<[number: number]>('a'),

@@ -2,7 +2,7 @@ import { botReaches, botScopes } from '../../model/bots.js';
 import type { BotReach, BotScope } from '../../model/bots.js';
 import { isoTime } from '../context/iso-time.js';
 import type { ClientKind, Time } from '../context/types.js';
-import { defineRecord, kinds } from './record.js';
+import { defineRecord, kinds, optionalSince, since } from './record.js';
 import { keyIn } from './partitions.js';
 import { defineTable } from './table.js';
 
@@ -29,13 +29,13 @@ export type SessionRecord = {
   /** The session is a bot's token, which permits this. Missing or '': it is a person's. */
   readonly scope?: BotScope | '';
   readonly reach?: BotReach;
-  /** Since schema 6: opened while the person's provider was down. Never renewed. */
+  /** Opened while the person's provider was down. Never renewed. */
   readonly breakGlass?: boolean | undefined;
-  /** Since schema 6: see BotToken. */
+  /** See BotToken. */
   readonly urgentAlerts?: boolean | undefined;
-  /** Since schema 7: see BotToken. */
+  /** See BotToken. */
   readonly urgent?: boolean | undefined;
-  /** Since schema 8: a person's token that can only manage the on-call setup. */
+  /** A person's token that can only manage the on-call setup. */
   readonly onCallToken?: boolean | undefined;
 };
 
@@ -58,63 +58,30 @@ export type LoginsRecord = {
   readonly strangersDue: Time;
 };
 
-const session = defineRecord<SessionRecord>(
-  'session',
-  9,
-  {
-    ...{ deviceName: text, createTime: number, expireTime: number, silenced: flag, guest: flag },
-    client: oneOf('', 'browser', 'command-line', 'terminal', 'program'),
-    ...{ browser: text, system: text, address: text, device: text, isNew: flag },
-    scope: oneOf('', ...botScopes),
-    breakGlass: flag,
-    urgentAlerts: flag,
-    reach: oneOf(...botReaches),
-    urgent: flag,
-    onCallToken: flag,
-  },
-  {
-    silenced: { since: 2, before: false },
-    guest: { since: 2, before: false },
-    client: { since: 3, before: '' },
-    browser: { since: 3, before: '' },
-    system: { since: 3, before: '' },
-    address: { since: 3, before: '' },
-    device: { since: 3, before: '' },
-    isNew: { since: 3, before: false },
-    scope: { since: 4, before: '' },
-    breakGlass: { since: 5, before: undefined },
-    urgentAlerts: { since: 6, before: undefined },
-    reach: { since: 7, before: undefined },
-    urgent: { since: 8, before: undefined },
-    onCallToken: { since: 9, before: undefined },
-  },
-);
-
-/** Each version also needs the optional fields of those before it. */
-function encodeSession(record: SessionRecord): Uint8Array {
-  if (record.onCallToken)
-    return session.encode(
-      { ...record, scope: '', breakGlass: false, urgentAlerts: false, reach: 'home', urgent: false },
-      9,
-    );
-  if (record.urgent)
-    return session.encode(
-      { ...record, breakGlass: false, urgentAlerts: true, reach: record.reach ?? 'home' },
-      8,
-    );
-  if (record.reach === 'all')
-    return session.encode({ ...record, breakGlass: false, urgentAlerts: record.urgentAlerts ?? false }, 7);
-  if (record.urgentAlerts) return session.encode({ ...record, breakGlass: false }, 6);
-  if (record.breakGlass) return session.encode({ ...record, scope: '' }, 5);
-  if (record.scope) return session.encode(record, 4);
-  const isKnown = record.client !== '' || record.address !== '';
-  return session.encode(record, isKnown ? 3 : record.silenced || record.guest ? 2 : 1);
-}
+const session = defineRecord<SessionRecord>('session', {
+  deviceName: text,
+  createTime: number,
+  expireTime: number,
+  silenced: since(2, flag, false),
+  guest: since(2, flag, false),
+  client: since(3, oneOf('', 'browser', 'command-line', 'terminal', 'program'), ''),
+  browser: since(3, text, ''),
+  system: since(3, text, ''),
+  address: since(3, text, ''),
+  device: since(3, text, ''),
+  isNew: since(3, flag, false),
+  scope: since(4, oneOf('', ...botScopes), ''),
+  breakGlass: optionalSince(5, flag, false),
+  urgentAlerts: optionalSince(6, flag, false),
+  reach: optionalSince(7, oneOf(...botReaches), 'home'),
+  urgent: optionalSince(8, flag, false),
+  onCallToken: optionalSince(9, flag, false),
+});
 
 export const sessionTables = {
   session: defineTable({
     key: keyIn.user<[sessionId: string]>('s'),
-    record: { ...session, encode: encodeSession },
+    record: session,
     backup: 'last',
     // Only the tokens of bots.
     export: 'custom',
@@ -130,7 +97,7 @@ export const sessionTables = {
   }),
   devices: defineTable({
     key: keyIn.user('sd'),
-    record: defineRecord<DevicesRecord>('devices', 1, {
+    record: defineRecord<DevicesRecord>('devices', {
       ...{ devices: listOf(text), times: listOf(number), programTime: number },
     }),
     changeEvent: 'devices',
@@ -138,7 +105,7 @@ export const sessionTables = {
   }),
   logins: defineTable({
     key: keyIn.user('l'),
-    record: defineRecord<LoginsRecord>('logins', 1, {
+    record: defineRecord<LoginsRecord>('logins', {
       names: listOf(text),
       known: listOf(flag),
       failures: listOf(number),

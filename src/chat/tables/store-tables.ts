@@ -21,7 +21,7 @@ export type ImportRecord = {
 export const storeTables = {
   importMarker: defineTable({
     key: keyIn.store('import'),
-    record: defineRecord<ImportRecord>('import marker', 1, {
+    record: defineRecord<ImportRecord>('import marker', {
       file: text,
       run: text,
       line: number,
@@ -31,31 +31,31 @@ export const storeTables = {
   /** `GroupOwners.catchUp` is done. */
   ownersProvided: defineTable({
     key: keyIn.store('owners'),
-    record: defineRecord<{ readonly time: number }>('mark of provided owners', 1, { time: number }),
+    record: defineRecord<{ readonly time: number }>('mark of provided owners', { time: number }),
   }),
   /** Signs the links of files. */
   linkSecret: defineTable({
     key: keyIn.store('links'),
-    record: defineRecord<{ readonly secret: Uint8Array }>('secret of links', 1, { secret: kinds.bytes }),
+    record: defineRecord<{ readonly secret: Uint8Array }>('secret of links', { secret: kinds.bytes }),
   }),
   /** The public half of a key that signs tokens (src/chat/auth/secrets/signed-tokens.ts). */
   signingKey: defineTable({
     key: keyIn.store<[id: string]>('signers'),
-    record: defineRecord<{ readonly publicKey: Uint8Array; readonly expireTime: Time }>('signing key', 1, {
+    record: defineRecord<{ readonly publicKey: Uint8Array; readonly expireTime: Time }>('signing key', {
       publicKey: kinds.bytes,
       expireTime: number,
     }),
   }),
   backupSecret: defineTable({
     key: keyIn.store('fingerprints'),
-    record: defineRecord<{ readonly secret: Uint8Array }>('secret of backups', 1, {
+    record: defineRecord<{ readonly secret: Uint8Array }>('secret of backups', {
       secret: kinds.bytes,
     }),
   }),
   /** Written by 0.5.0 and 0.6.0, and not read. It is declared so that their stores have no unknown key. */
   dailySnapshots: defineTable({
     key: keyIn.store('daily-snapshots'),
-    record: defineRecord<{ readonly enabled: boolean; readonly since: Time }>('default of snapshots', 1, {
+    record: defineRecord<{ readonly enabled: boolean; readonly since: Time }>('default of snapshots', {
       enabled: kinds.flag,
       since: number,
     }),
@@ -67,18 +67,18 @@ export const storeTables = {
       readonly conversationId: string;
       readonly node: string;
       readonly milliseconds: number;
-    }>('request to yield', 1, { conversationId: text, node: text, milliseconds: number }),
+    }>('request to yield', { conversationId: text, node: text, milliseconds: number }),
   }),
   schema: defineTable({
     key: keyIn.store('schema'),
-    record: defineRecord<{ readonly version: number }>('schema', 1, { version: number }),
+    record: defineRecord<{ readonly version: number }>('schema', { version: number }),
   }),
   rewind: defineTable({
     key: keyIn.store('rewind'),
-    record: defineRecord<Rewind>('rewind', 1, { keptUntil: number, reopenedAt: number, generation: number }),
+    record: defineRecord<Rewind>('rewind', { keptUntil: number, reopenedAt: number, generation: number }),
   }),
   incarnation: defineTable({
     key: keyIn.store('incarnation'),
-    record: defineRecord<{ readonly id: string }>('incarnation', 1, { id: text }),
+    record: defineRecord<{ readonly id: string }>('incarnation', { id: text }),
   }),
 };

@@ -16,7 +16,7 @@ export type StoredUrgent = Omit<Urgent, 'endedBy' | 'acknowledgedBy'> & {
   readonly acknowledgedBy?: number;
 };
 
-/** `people`: the participants' numbers in the group. Since schema 7. */
+/** `people`: the participants' numbers in the group. */
 export type StoredCall = Omit<Call, 'participants'> & { readonly people?: readonly number[] };
 
 export type StoredContent = StoredPoll | StoredCall | StoredUrgent | Buttons;

@@ -4,7 +4,7 @@ import { legacyFileKind } from '../../model/content/legacy.js';
 import { idOfMood, moods } from '../../model/content/moods.js';
 import type { FileInfo } from '../context/types.js';
 
-/** Since schema 6. `ordinary` is only stored for a file whose name would give it a kind. */
+/** `ordinary` is only stored for a file whose name would give it a kind. */
 export type StoredKind = FileKind | { readonly type: 'ordinary' };
 
 /** The most that a fallback name can say. */

@@ -135,8 +135,8 @@ export class Table<K extends KeyPart[], T> implements RecordType<T> {
     return new Row(this, entry);
   }
 
-  encode(record: T, version?: number): Uint8Array {
-    return this.options.record.encode(record, version);
+  encode(record: T): Uint8Array {
+    return this.options.record.encode(record);
   }
 
   decode(bytes: Uint8Array): T {
@@ -170,9 +170,9 @@ export class RowRef<K extends KeyPart[], T> {
     return this.table.partsOf(this.key);
   }
 
-  /** The stored form of this row with the record. `version`: see `RecordType`. */
-  with(record: T, version?: number): Pick<Entry, 'key' | 'value'> {
-    return { key: this.key, value: this.table.encode(record, version) };
+  /** The stored form of this row with the record. */
+  with(record: T): Pick<Entry, 'key' | 'value'> {
+    return { key: this.key, value: this.table.encode(record) };
   }
 }
 

@@ -15,7 +15,7 @@ import { keywordTables } from './keyword-tables.js';
 import { policyTables } from './policy-tables.js';
 import { preferenceTables } from './preference-tables.js';
 import type { Readable } from './readable-ranges.js';
-import { defineRecord, kinds } from './record.js';
+import { defineCompactRecord, defineRecord, kinds, optionalSince, since } from './record.js';
 import { keyIn } from './partitions.js';
 import { scheduleTables } from './schedule-tables.js';
 import { serviceTables } from './service-tables.js';
@@ -52,7 +52,7 @@ export type EntryRecord = {
   /** The first message that is marked as unread, or 0, and the number of such marks. Undefined before the first. */
   readonly unreadFrom?: number | undefined;
   readonly markVersion?: number | undefined;
-  /** Since schema 7. As in `GroupEntryRecord`. */
+  /** As in `GroupEntryRecord`. */
   readonly answersRead: number;
   readonly threadsChecked: number;
   readonly threadsOpen: readonly number[];
@@ -86,7 +86,7 @@ export type HeadRecord = {
   readonly readable: readonly Readable[];
   /** Forwarded operations with a lower epoch are not applied (src/chat/writer/forwarding/fence.ts). */
   readonly epoch: number;
-  /** Since schema 7. Increases with each reply in a thread; 0: the conversation has never had one. */
+  /** Increases with each reply in a thread; 0: the conversation has never had one. */
   readonly threadTurn: number;
 };
 
@@ -126,9 +126,9 @@ export type MessageRecord = {
   readonly alsoToGroup: boolean;
   /** Of the thread that this message begins; '': none. */
   readonly title: string;
-  /** Since schema 6. Use `contentIn`: a poll or a call can also be stored as its text alone. */
+  /** Use `contentIn`: a poll or a call can also be stored as its text alone. */
   readonly content?: StoredContent | undefined;
-  /** Since schema 6: the mentioned teams, if any. Their members are in `mentions`, too. */
+  /** The mentioned teams, if any. Their members are in `mentions`, too. */
   readonly teams?: readonly StoredTeamMention[] | undefined;
 };
 
@@ -153,57 +153,33 @@ export const tables = {
   ...policyTables,
   entry: defineTable({
     key: keyIn.user<[conversationId: string]>('c'),
-    record: defineRecord<EntryRecord>(
-      'entry',
-      6,
-      {
-        readSeq: number,
-        readOthers: number,
-        hiddenUnread: number,
-        notifications: oneOf('', 'all', 'mentions', 'none'),
-        notificationsUntil: number,
-        marked: oneOf('', 'unread', 'ended'),
-        markedAt: number,
-        section: oneOf('main', 'pinned', 'archive'),
-        sectionTime: number,
-        unreadFrom: optionalNumber,
-        markVersion: optionalNumber,
-        answersRead: number,
-        threadsChecked: number,
-        threadsOpen: listOf(number),
-      },
-      {
-        notifications: { since: 2, before: '' },
-        notificationsUntil: { since: 2, before: 0 },
-        marked: { since: 3, before: '' },
-        markedAt: { since: 3, before: 0 },
-        section: { since: 4, before: 'main' },
-        sectionTime: { since: 4, before: 0 },
-        unreadFrom: { since: 5, before: undefined },
-        markVersion: { since: 5, before: undefined },
-        answersRead: { since: 6, before: 0 },
-        threadsChecked: { since: 6, before: 0 },
-        threadsOpen: { since: 6, before: [] },
-      },
-      (entry) => {
-        if (entry.answersRead > 0 || entry.threadsChecked > 0) return 6;
-        if (entry.markVersion) return 5;
-        if (entry.sectionTime > 0) return 4;
-        if (entry.marked !== '') return 3;
-        return entry.notifications === '' && entry.notificationsUntil === 0 ? 1 : 2;
-      },
-    ),
+    record: defineCompactRecord<EntryRecord>('entry', {
+      readSeq: number,
+      readOthers: number,
+      hiddenUnread: number,
+      notifications: since(2, oneOf('', 'all', 'mentions', 'none'), ''),
+      notificationsUntil: since(2, number, 0),
+      marked: since(3, oneOf('', 'unread', 'ended'), ''),
+      markedAt: since(3, number, 0),
+      section: since(4, oneOf('main', 'pinned', 'archive'), 'main'),
+      sectionTime: since(4, number, 0),
+      unreadFrom: optionalSince(5, optionalNumber),
+      markVersion: optionalSince(5, optionalNumber),
+      answersRead: since(6, number, 0),
+      threadsChecked: since(6, number, 0),
+      threadsOpen: since(6, listOf(number), []),
+    }),
     export: 'custom',
   }),
   hidden: defineTable({
     key: keyIn.user<[conversationId: string, seq: number]>('h'),
-    record: defineRecord<HiddenRecord>('hidden mark', 1, { own: flag }),
+    record: defineRecord<HiddenRecord>('hidden mark', { own: flag }),
     backup: 'lasting',
     export: 'custom',
   }),
   info: defineTable({
     key: keyIn.conversation('i'),
-    record: defineRecord<InfoRecord>('conversation', 1, {
+    record: defineRecord<InfoRecord>('conversation', {
       memberIds: listOf(text),
       memberNames: listOf(text),
       memberDeleted: listOf(flag),
@@ -212,86 +188,48 @@ export const tables = {
   }),
   head: defineTable({
     key: keyIn.conversation('h'),
-    record: defineRecord<HeadRecord>(
-      'head',
-      4,
-      {
-        seq: number,
-        lastTime: number,
-        closed: flag,
-        counts: listOf(number),
-        deletions: number,
-        blockers: listOf(text),
-        readable: listOf(listOf(number)),
-        epoch: number,
-        threadTurn: number,
-      },
-      {
-        blockers: { since: 2, before: [] },
-        readable: { since: 2, before: [] },
-        epoch: { since: 3, before: 0 },
-        threadTurn: { since: 4, before: 0 },
-      },
-      (head) => {
-        if (head.threadTurn > 0) return 4;
-        if (head.epoch > 0) return 3;
-        return head.blockers.length === 0 ? 1 : 2;
-      },
-    ),
+    record: defineCompactRecord<HeadRecord>('head', {
+      seq: number,
+      lastTime: number,
+      closed: flag,
+      counts: listOf(number),
+      deletions: number,
+      blockers: since(2, listOf(text), []),
+      readable: since(2, listOf(listOf(number)), []),
+      epoch: since(3, number, 0),
+      threadTurn: since(4, number, 0),
+    }),
   }),
   message: defineTable({
     key: keyIn.conversation<[seq: number]>('m'),
-    record: defineRecord<MessageRecord>(
-      'message',
-      6,
-      {
-        sender: number,
-        ordinal: number,
-        createTime: number,
-        clientMessageId: text,
-        text: maybe(text),
-        appended: maybe(number),
-        mentions: listOf(number),
-        event: oneOf(
-          '',
-          'created',
-          'joined',
-          'left',
-          'added',
-          'removed',
-          'title',
-          'topic',
-          'settings',
-          'role',
-        ),
-        subjects: listOf(number),
-        replyTo: number,
-        answered: number,
-        forwardedFrom: maybe(text),
-        editTime: number,
-        files: listOf(isAttachedFile),
-        thread: number,
-        alsoToGroup: flag,
-        title: text,
-        content: (value): value is StoredContent | undefined => value === undefined || isStoredContent(value),
-        teams: listOf(isStoredTeamMention),
-      },
-      {
-        mentions: { since: 2, before: [] },
-        event: { since: 2, before: '' },
-        subjects: { since: 2, before: [] },
-        replyTo: { since: 3, before: 0 },
-        answered: { since: 3, before: 0 },
-        forwardedFrom: { since: 3, before: null },
-        editTime: { since: 3, before: 0 },
-        files: { since: 3, before: [] },
-        thread: { since: 4, before: 0 },
-        alsoToGroup: { since: 4, before: false },
-        title: { since: 4, before: '' },
-        content: { since: 5, before: undefined },
-        teams: { since: 6, before: undefined },
-      },
-    ),
+    record: defineCompactRecord<MessageRecord>('message', {
+      sender: number,
+      ordinal: number,
+      createTime: number,
+      clientMessageId: text,
+      text: maybe(text),
+      appended: maybe(number),
+      mentions: since(2, listOf(number), []),
+      event: since(
+        2,
+        oneOf('', 'created', 'joined', 'left', 'added', 'removed', 'title', 'topic', 'settings', 'role'),
+        '',
+      ),
+      subjects: since(2, listOf(number), []),
+      replyTo: since(3, number, 0),
+      answered: since(3, number, 0),
+      forwardedFrom: since(3, maybe(text), null),
+      editTime: since(3, number, 0),
+      files: since(3, listOf(isAttachedFile), []),
+      thread: since(4, number, 0),
+      alsoToGroup: since(4, flag, false),
+      title: since(4, text, ''),
+      content: optionalSince(
+        5,
+        (value): value is StoredContent | undefined => value === undefined || isStoredContent(value),
+      ),
+      teams: optionalSince(6, listOf(isStoredTeamMention)),
+    }),
     backup: 'lasting',
   }),
 };

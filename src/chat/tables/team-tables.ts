@@ -30,6 +30,6 @@ function isMember(value: unknown): value is StoredTeamMember {
 export const teamTables = {
   team: defineTable({
     key: keyIn.service<[name: string]>('tm'),
-    record: defineRecord<TeamRecord>('team', 1, { name: text, members: listOf(isMember) }),
+    record: defineRecord<TeamRecord>('team', { name: text, members: listOf(isMember) }),
   }),
 };

@@ -68,12 +68,12 @@ export type MergedPositionsRecord = {
   readonly distances: readonly number[];
 };
 
-const follow = defineRecord<FollowRecord>('follower of a thread', 1, { since: number });
+const follow = defineRecord<FollowRecord>('follower of a thread', { since: number });
 
 export const threadTables = {
   thread: defineTable({
     key: keyIn.conversation<[root: number]>('t'),
-    record: defineRecord<ThreadRecord>('thread', 1, {
+    record: defineRecord<ThreadRecord>('thread', {
       answers: number,
       tail: listOf(number),
       senders: listOf(number),
@@ -87,7 +87,7 @@ export const threadTables = {
   }),
   answer: defineTable({
     key: keyIn.conversation<[root: number, seq: number]>('tr'),
-    record: defineRecord<ReplyRecord>('answer', 1, {
+    record: defineRecord<ReplyRecord>('answer', {
       sender: number,
       time: number,
       mentions: listOf(number),
@@ -97,7 +97,7 @@ export const threadTables = {
   }),
   activity: defineTable({
     key: keyIn.conversation<[latestFirstTurn: number]>('ta'),
-    record: defineRecord<ActivityRecord>('activity of a thread', 1, { root: number, seq: number }),
+    record: defineRecord<ActivityRecord>('activity of a thread', { root: number, seq: number }),
   }),
   /** `number`: of the member. */
   follow: defineTable({
@@ -111,12 +111,12 @@ export const threadTables = {
   }),
   position: defineTable({
     key: keyIn.user<[groupId: string, root: number]>('tp'),
-    record: defineRecord<PositionRecord>('position in a thread', 1, { readSeq: number }),
+    record: defineRecord<PositionRecord>('position in a thread', { readSeq: number }),
     export: 'custom',
   }),
   mergedPositions: defineTable({
     key: keyIn.user<[groupId: string, block: number]>('tm'),
-    record: defineRecord<MergedPositionsRecord>('list of positions in threads', 1, {
+    record: defineRecord<MergedPositionsRecord>('list of positions in threads', {
       roots: listOf(number),
       distances: listOf(number),
     }),

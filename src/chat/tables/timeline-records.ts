@@ -14,7 +14,7 @@ import type {
 } from '../../model/content/urgent-timeline.js';
 import type { KeyPart } from '../../storage/kv/key-codec.js';
 import type { Time } from '../context/types.js';
-import { defineRecord, kinds } from './record.js';
+import { defineRecord, kinds, optionalSince } from './record.js';
 import { fieldsOf } from './stored-content.js';
 
 const { text, number, listOf, maybe, oneOf } = kinds;
@@ -33,7 +33,7 @@ function isAction(value: unknown): value is StoredAction {
   return oneOf(...alertEvents)(event) && number(by) && listOf(number)(people) && text(team) && number(until);
 }
 
-/** An event, an action, or else a delivery with its equal repeats. Since schema 7. */
+/** An event, an action, or else a delivery with its equal repeats. */
 export type TimelineRecord = AttemptLabel & {
   readonly time: Time;
   readonly event: UrgentEventKind | null;
@@ -66,22 +66,17 @@ export function timelinePosition(record: TimelineRecord): TimelinePosition {
   return [time, attempt, (isStart ? 0 : 10_000) + urgentEvents.findIndex((one) => one === event), 0];
 }
 
-export const timelineEntry = defineRecord<TimelineRecord>(
-  'timeline entry',
-  2,
-  {
-    attempt: number,
-    stage: oneOf(...attemptStages),
-    step: number,
-    time: number,
-    event: maybe(oneOf(...urgentEvents)),
-    method: maybe(oneOf(...deliveryMethods)),
-    result: maybe(oneOf(...deliveryResults)),
-    recipient: (value): value is number | string => number(value) || text(value),
-    count: number,
-    lastAttempt: number,
-    lastTime: number,
-    action: isAction,
-  },
-  { action: { since: 2, before: undefined } },
-);
+export const timelineEntry = defineRecord<TimelineRecord>('timeline entry', {
+  attempt: number,
+  stage: oneOf(...attemptStages),
+  step: number,
+  time: number,
+  event: maybe(oneOf(...urgentEvents)),
+  method: maybe(oneOf(...deliveryMethods)),
+  result: maybe(oneOf(...deliveryResults)),
+  recipient: (value): value is number | string => number(value) || text(value),
+  count: number,
+  lastAttempt: number,
+  lastTime: number,
+  action: optionalSince(2, isAction),
+});

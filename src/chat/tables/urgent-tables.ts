@@ -4,7 +4,7 @@ import { isPolicyStep } from './policy-tables.js';
 import type { PolicyStep } from './policy-tables.js';
 import type { Time } from '../context/types.js';
 import { keyIn } from './partitions.js';
-import { defineRecord, kinds } from './record.js';
+import { defineRecord, kinds, optionalSince } from './record.js';
 import { fieldsOf } from './stored-content.js';
 import { defineTable } from './table.js';
 import { timelineEntry } from './timeline-records.js';
@@ -63,7 +63,7 @@ export type EscalationRecord = {
   /** Those whom steps have added, until they acknowledge. */
   readonly added: readonly number[];
   readonly acknowledged: readonly number[];
-  /** Milliseconds by which the remaining steps come earlier. This and the next two need schema 7, and are set together. */
+  /** Milliseconds by which the remaining steps come earlier. This and the next two are set together. */
   readonly shift?: number | undefined;
   readonly reach?: Reach | undefined;
   /** The last one that has begun. */
@@ -72,7 +72,7 @@ export type EscalationRecord = {
   readonly ownersTime?: Time | undefined;
   /** People who were on call when the message was passed on, so their shift doesn't page them. */
   readonly excused?: readonly number[] | undefined;
-  /** Needs schema 8, and the five above. */
+  /** Needs the five above. */
   readonly rounds?: Rounds | undefined;
 };
 
@@ -166,42 +166,30 @@ function isRounds(value: unknown): value is Rounds {
 export const urgentTables = {
   escalation: defineTable({
     key: keyIn.conversation<[seq: number]>('ue'),
-    record: defineRecord<EscalationRecord>(
-      'escalation',
-      4,
-      {
-        startTime: number,
-        steps: listOf(isPolicyStep),
-        stepsBegun: number,
-        repeatSeconds: number,
-        repeatsLeft: number,
-        repeatTime: number,
-        lastAttempt: number,
-        begun: listOf(isAttempt),
-        addressed: listOf(number),
-        added: listOf(number),
-        acknowledged: listOf(number),
-        shift: number,
-        reach: oneOf('none', 'app', 'delivered'),
-        fallback: oneOf('none', 'owners', 'notice'),
-        ownersTime: number,
-        excused: listOf(number),
-        rounds: isRounds,
-      },
-      {
-        shift: { since: 2, before: undefined },
-        reach: { since: 2, before: undefined },
-        fallback: { since: 2, before: undefined },
-        ownersTime: { since: 3, before: undefined },
-        excused: { since: 3, before: undefined },
-        rounds: { since: 4, before: undefined },
-      },
-    ),
+    record: defineRecord<EscalationRecord>('escalation', {
+      startTime: number,
+      steps: listOf(isPolicyStep),
+      stepsBegun: number,
+      repeatSeconds: number,
+      repeatsLeft: number,
+      repeatTime: number,
+      lastAttempt: number,
+      begun: listOf(isAttempt),
+      addressed: listOf(number),
+      added: listOf(number),
+      acknowledged: listOf(number),
+      shift: optionalSince(2, number),
+      reach: optionalSince(2, oneOf('none', 'app', 'delivered')),
+      fallback: optionalSince(2, oneOf('none', 'owners', 'notice')),
+      ownersTime: optionalSince(3, number),
+      excused: optionalSince(3, listOf(number)),
+      rounds: optionalSince(4, isRounds),
+    }),
   }),
   /** Those whom the send or one step has newly addressed. `step`: from 1; 0: the send. */
   urgentRecipients: defineTable({
     key: keyIn.conversation<[seq: number, step: number]>('ur'),
-    record: defineRecord<{ readonly numbers: readonly number[] }>('list of recipients', 1, {
+    record: defineRecord<{ readonly numbers: readonly number[] }>('list of recipients', {
       numbers: listOf(number),
     }),
   }),
@@ -212,19 +200,18 @@ export const urgentTables = {
   /** `number`: the person's number in the conversation. */
   acknowledgement: defineTable({
     key: keyIn.conversation<[seq: number, number: number]>('ua'),
-    record: defineRecord<{ readonly time: Time }>('acknowledgement', 1, { time: number }),
+    record: defineRecord<{ readonly time: Time }>('acknowledgement', { time: number }),
   }),
   /** The bot that sent the message has resolved it, and the people who were paged haven't been told yet. */
   recovery: defineTable({
     key: keyIn.conversation<[seq: number]>('uv'),
-    record: defineRecord<object>('untold recovery', 1, {}),
+    record: defineRecord<object>('untold recovery', {}),
   }),
   /** The recent urgent sends, each with a name by which its repetition is recognised. */
   urgentRate: defineTable({
     key: keyIn.user('ug'),
     record: defineRecord<{ readonly names: readonly string[]; readonly times: readonly Time[] }>(
       'rate of urgent messages',
-      1,
       { names: listOf(text), times: listOf(number) },
     ),
     export: false,
@@ -232,7 +219,7 @@ export const urgentTables = {
   /** The conversation may have escalations, reopenings or untold recoveries. `idleSince`: when it was seen without any, or 0. */
   escalationPointer: defineTable({
     key: keyIn.service<[id: string]>('ug'),
-    record: defineRecord<{ readonly idleSince: Time }>('pointer to escalations', 1, {
+    record: defineRecord<{ readonly idleSince: Time }>('pointer to escalations', {
       idleSince: number,
     }),
   }),

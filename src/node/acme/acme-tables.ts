@@ -45,12 +45,12 @@ export const noOrder: OrderRecord = {
 export const acmeTables = {
   account: defineTable({
     key: keyIn.acme<[directory: string]>('a'),
-    record: defineRecord<{ readonly key: string }>('ACME account', 1, { key: text }),
+    record: defineRecord<{ readonly key: string }>('ACME account', { key: text }),
     sinceSchema: 6,
   }),
   certificate: defineTable({
     key: keyIn.acme<[name: string]>('c'),
-    record: defineRecord<CertificateRecord>('public certificate', 1, {
+    record: defineRecord<CertificateRecord>('public certificate', {
       directory: text,
       chain: text,
       key: text,
@@ -59,7 +59,7 @@ export const acmeTables = {
   }),
   order: defineTable({
     key: keyIn.acme<[name: string]>('o'),
-    record: defineRecord<OrderRecord>('ACME order', 1, {
+    record: defineRecord<OrderRecord>('ACME order', {
       directory: text,
       holder: text,
       token: text,

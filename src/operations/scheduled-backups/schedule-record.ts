@@ -1,5 +1,5 @@
 import { keyIn } from '../../chat/tables/partitions.js';
-import { defineRecord, kinds } from '../../chat/tables/record.js';
+import { defineRecord, kinds, optionalSince, since } from '../../chat/tables/record.js';
 import { defineTable } from '../../chat/tables/table.js';
 import type { BackupSchedule, Time } from '../../model/types.js';
 import { targetName } from '../../config/backup-config.js';
@@ -28,8 +28,8 @@ export type ScheduleRecord = {
   readonly problem: '' | 'skipped' | 'incomplete';
   /** Of the last backup that left out nothing. */
   readonly verifiedTime: Time;
-  /** Where the last good backup went. 'fallen-back': to the data's disk, unlike earlier ones. '': unknown, as before schema 9. */
-  readonly disk: '' | 'other' | 'data' | 'fallen-back';
+  /** Where the last good backup went. 'fallen-back': to the data's disk, unlike earlier ones. '' or missing: unknown. Needs schema 9. */
+  readonly disk?: '' | 'other' | 'data' | 'fallen-back' | undefined;
 };
 
 /** The `destination` of daily snapshots, although each node has its own folder and key. */
@@ -55,32 +55,22 @@ const { text, number } = kinds;
 /** Among the rows that describe the store itself, so a restored service begins with a backup of its own. */
 export const scheduleTable = defineTable({
   key: keyIn.store('backup-schedule'),
-  record: defineRecord<ScheduleRecord>(
-    'backup schedule',
-    3,
-    {
-      holder: text,
-      snapshot: text,
-      node: text,
-      time: number,
-      endTime: number,
-      destination: text,
-      failures: number,
-      error: text,
-      errorNode: text,
-      errorTime: number,
-      failingSince: number,
-      problem: kinds.oneOf('', 'skipped', 'incomplete'),
-      verifiedTime: number,
-      disk: kinds.oneOf('', 'other', 'data', 'fallen-back'),
-    },
-    {
-      failingSince: { since: 2, before: 0 },
-      problem: { since: 2, before: '' },
-      verifiedTime: { since: 2, before: 0 },
-      disk: { since: 3, before: '' },
-    },
-  ),
+  record: defineRecord<ScheduleRecord>('backup schedule', {
+    holder: text,
+    snapshot: text,
+    node: text,
+    time: number,
+    endTime: number,
+    destination: text,
+    failures: number,
+    error: text,
+    errorNode: text,
+    errorTime: number,
+    failingSince: since(2, number, 0),
+    problem: since(2, kinds.oneOf('', 'skipped', 'incomplete'), ''),
+    verifiedTime: since(2, number, 0),
+    disk: optionalSince(3, kinds.oneOf('', 'other', 'data', 'fallen-back'), ''),
+  }),
   sinceSchema: 6,
 });
 

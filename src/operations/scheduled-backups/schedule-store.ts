@@ -27,10 +27,10 @@ export class ScheduleStore {
   /** Returns false if the record has changed since. Uses the reserve, because a full store needs backups too. */
   async replace(old: ScheduleState, fields: Partial<ScheduleRecord>, signal: AbortSignal): Promise<boolean> {
     const record = { ...old.record, ...fields };
-    const version = (await hasSchema(this.store, 9, { signal })) ? 3 : 2;
+    const stored = (await hasSchema(this.store, 9, { signal })) ? record : { ...record, disk: undefined };
     const write = (tx: Transaction): void => {
       tx.check(scheduleTable.at(), old.revision === null ? undefined : { revision: old.revision });
-      tx.put(scheduleTable.at(), record, { version });
+      tx.put(scheduleTable.at(), stored);
       tx.useReserve();
     };
     const result = await tryTransact(this.store, write, { signal });

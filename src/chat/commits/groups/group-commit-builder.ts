@@ -52,7 +52,6 @@ import { ThreadCommitBuilder } from '../threads/thread-commit-builder.js';
 import type { Place, ThreadWrites } from '../threads/thread-commit-builder.js';
 import { titleFrom } from '../threads/thread-title.js';
 import { GroupReports } from './group-reports.js';
-import { encodeMember } from './group-state.js';
 import type { GroupState } from './group-state.js';
 
 /** A change of members, roles or settings. */
@@ -180,7 +179,7 @@ export class GroupCommitBuilder extends LogCommitBuilder<GroupOperation, GroupSt
   setMember(record: MemberRecord): void {
     const folded = foldUsername(record.username);
     this.members.set(folded, record);
-    this.putRow(tables.member.key(this.groupId, folded), encodeMember(record));
+    this.putRow(tables.member.key(this.groupId, folded), tables.member.encode(record));
     this.changeHead({});
   }
 

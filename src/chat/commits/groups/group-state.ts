@@ -30,11 +30,6 @@ export type GroupState = LogState & {
 
 const nothingReported: ReportedRecord = { seqs: [], first: [] };
 
-/** Uses the version that programs before schema 3 can read, unless the group has had read receipts. */
-export function encodeMember(member: MemberRecord): Uint8Array {
-  return tables.member.encode(member, member.readBefore.length === 0 ? 1 : 2);
-}
-
 export async function readGroup(
   store: Pick<Store, 'read'>,
   groupId: string,

@@ -98,5 +98,5 @@ export function unopenedRow({ id, blocks }: LineOf<'unopened'>): NewEntry {
 }
 
 export function deletionRow({ conversation_id: id, number, seqs }: LineOf<'deletion'>): NewEntry {
-  return tables.deletion.at(id, number).with({ seqs, changed: false }, 1);
+  return tables.deletion.at(id, number).with({ seqs, changed: false });
 }

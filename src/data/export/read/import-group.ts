@@ -1,5 +1,4 @@
 import { emptyGroupHead } from '../../../chat/commits/groups/group-commit-builder.js';
-import { encodeMember } from '../../../chat/commits/groups/group-state.js';
 import { mentionRows } from '../../../chat/message-log/mention-rows.js';
 import { plainMessage, putMessage } from '../../../chat/message-log/message-log.js';
 import { foldUsername } from '../../../chat/people/username.js';
@@ -93,7 +92,7 @@ export class ImportedGroup {
     const about = { accountId, username, number, role, state };
     const record = { ...about, turn: importedTurn, since, readable, readBefore };
     const key = tables.member.key(this.group.id, foldUsername(username));
-    return [{ key, value: encodeMember(record) }, this.person(number, accountId, username)];
+    return [{ key, value: tables.member.encode(record) }, this.person(number, accountId, username)];
   }
 
   private person(number: number, accountId: string, username: string): NewEntry {

@@ -23,8 +23,7 @@ export class AccountParts {
 
   static async open(reader: MomentReader): Promise<AccountParts> {
     const known = new Map<AccountField, ReadonlyMap<string, unknown>>();
-    for (const field of accountFields)
-      if ('readAll' in field) known.set(field, await field.readAll(reader));
+    for (const field of accountFields) if ('readAll' in field) known.set(field, await field.readAll(reader));
     return new AccountParts(reader, known);
   }
 

@@ -42,7 +42,7 @@ export type InviteeRecord = {
 export const inviteeTables = {
   invitee: defineTable({
     key: keyIn.service<[id: string]>('ei'),
-    record: defineRecord<InviteeRecord>('invitee', 1, {
+    record: defineRecord<InviteeRecord>('invitee', {
       address: text,
       name: text,
       hasAccount: flag,
@@ -68,11 +68,11 @@ export const inviteeTables = {
   /** The invitees with an address. Imports can give several accounts the same one. */
   inviteeByAddress: defineTable({
     key: keyIn.service<[addressHash: string, id: string]>('eia'),
-    record: defineRecord<object>('invitee with an address', 1, {}),
+    record: defineRecord<object>('invitee with an address', {}),
   }),
   /** An email to send, or the address of an accepted invitation to mark as verified. */
   inviteeQueue: defineTable({
     key: keyIn.service<[dueTime: Time, id: string]>('eiq'),
-    record: defineRecord<object>('queued invitation', 1, {}),
+    record: defineRecord<object>('queued invitation', {}),
   }),
 };

@@ -46,22 +46,22 @@ export type ItemRecord = {
 export type RosterEntry = { readonly statement: string; readonly signature: string };
 
 const deviceFields = { deviceId: text, keys: text, fallbackKey: text };
-const inboxHead = defineRecord<InboxHeadRecord>('head of an inbox', 1, {
+const inboxHead = defineRecord<InboxHeadRecord>('head of an inbox', {
   last: number,
   count: number,
   bytes: number,
 });
-const item = defineRecord<ItemRecord>('inbox item', 1, {
+const item = defineRecord<ItemRecord>('inbox item', {
   senderId: text,
   conversationId: text,
   content: text,
 });
-const usage = defineRecord<{ readonly bytes: number }>('size of stored keys', 1, { bytes: number });
+const usage = defineRecord<{ readonly bytes: number }>('size of stored keys', { bytes: number });
 
 export const encryptionTables = {
   identity: defineTable({
     key: keyIn.user('ei'),
-    record: defineRecord<IdentityRecord>('encryption identity', 1, {
+    record: defineRecord<IdentityRecord>('encryption identity', {
       id: text,
       keys: text,
       secrets: text,
@@ -70,7 +70,7 @@ export const encryptionTables = {
   }),
   dehydrated: defineTable({
     key: keyIn.user('eh'),
-    record: defineRecord<DehydratedRecord>('dehydrated device', 1, {
+    record: defineRecord<DehydratedRecord>('dehydrated device', {
       ...deviceFields,
       data: text,
       createTime: number,
@@ -79,7 +79,7 @@ export const encryptionTables = {
   /** See replaced-identities.ts. */
   replaced: defineTable({
     key: keyIn.user<[identityId: string]>('ep'),
-    record: defineRecord<ReplacedRecord>('replaced identity', 1, {
+    record: defineRecord<ReplacedRecord>('replaced identity', {
       secrets: text,
       proofHash: text,
       deviceId: text,
@@ -92,7 +92,7 @@ export const encryptionTables = {
   /** It counts only while its session lasts. After a restore, each device publishes its current keys again. */
   device: defineTable({
     key: keyIn.user<[sessionId: string]>('ed'),
-    record: defineRecord<DeviceRecord>('encryption device', 1, {
+    record: defineRecord<DeviceRecord>('encryption device', {
       ...deviceFields,
       identityId: text,
       requestTime: number,
@@ -102,13 +102,13 @@ export const encryptionTables = {
   /** See `AdvanceDevice` in encryption.proto. */
   deviceMark: defineTable({
     key: keyIn.user<[sessionId: string]>('ek'),
-    record: defineRecord<{ readonly mark: string }>('mark of a device', 1, { mark: text }),
+    record: defineRecord<{ readonly mark: string }>('mark of a device', { mark: text }),
     backup: false,
   }),
   /** How many devices the person has ever had, approved or not. */
   deviceCount: defineTable({
     key: keyIn.user('ev'),
-    record: defineRecord<{ readonly count: number }>('number of devices', 1, { count: number }),
+    record: defineRecord<{ readonly count: number }>('number of devices', { count: number }),
     backup: false,
   }),
   deviceInbox: defineTable({
@@ -136,7 +136,7 @@ export const encryptionTables = {
   /** Keys of earlier identities stay, so that replacing the identity with a stolen password destroys nothing. */
   backupKey: defineTable({
     key: keyIn.user<[conversationId: string, keyId: string, identityId: string]>('eb'),
-    record: defineRecord<{ readonly firstIndex: number; readonly data: string }>('backed-up key', 1, {
+    record: defineRecord<{ readonly firstIndex: number; readonly data: string }>('backed-up key', {
       firstIndex: number,
       data: text,
     }),
@@ -149,23 +149,23 @@ export const encryptionTables = {
   }),
   signature: defineTable({
     key: keyIn.user<[otherId: string]>('es'),
-    record: defineRecord<{ readonly signature: string }>('signature of an identity', 1, { signature: text }),
+    record: defineRecord<{ readonly signature: string }>('signature of an identity', { signature: text }),
   }),
   /** A copy of what the person's devices know. They upload it again after an import. */
   trust: defineTable({
     key: keyIn.user<[identityId: string, part: number]>('et'),
-    record: defineRecord<RosterEntry>('trusted keys', 1, { statement: text, signature: text }),
+    record: defineRecord<RosterEntry>('trusted keys', { statement: text, signature: text }),
     export: false,
   }),
   /** Written to tell the person's devices of a change. */
   change: defineTable({
     key: keyIn.user('en'),
-    record: defineRecord<object>('change of encryption keys', 1, {}),
+    record: defineRecord<object>('change of encryption keys', {}),
     changeEvent: 'encryption',
     backup: false,
   }),
   rosterEntry: defineTable({
     key: keyIn.conversation<[position: number]>('er'),
-    record: defineRecord<RosterEntry>('roster entry', 1, { statement: text, signature: text }),
+    record: defineRecord<RosterEntry>('roster entry', { statement: text, signature: text }),
   }),
 };

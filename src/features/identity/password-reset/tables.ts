@@ -23,11 +23,11 @@ export const passwordResetTables = {
   /** Missing: enabled. */
   setting: defineTable({
     key: keyIn.service('wes'),
-    record: defineRecord<{ readonly enabled: boolean }>('password reset setting', 1, { enabled: flag }),
+    record: defineRecord<{ readonly enabled: boolean }>('password reset setting', { enabled: flag }),
   }),
   emailedLinks: defineTable({
     key: keyIn.service<[accountId: string]>('we'),
-    record: defineRecord<EmailedLinksRecord>('emailed reset links', 1, {
+    record: defineRecord<EmailedLinksRecord>('emailed reset links', {
       binding: text,
       secrets: listOf(text),
       expireTimes: listOf(number),
@@ -39,7 +39,7 @@ export const passwordResetTables = {
   /** An email to send from this time on. A 0.5.0 node sends its own at once, and stores them for a minute later. */
   pendingEmail: defineTable({
     key: keyIn.service<[time: Time, ticket: string, ...PendingEmail]>('wep'),
-    record: defineRecord<object>('pending reset email', 1, {}),
+    record: defineRecord<object>('pending reset email', {}),
     backup: false,
   }),
 };

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { Time } from '../../../chat/context/types.js';
 import { keyIn } from '../../../chat/tables/partitions.js';
-import { defineRecord, kinds } from '../../../chat/tables/record.js';
+import { defineRecord, kinds, since } from '../../../chat/tables/record.js';
 import { defineTable } from '../../../chat/tables/table.js';
 
 const { text, number, flag, listOf } = kinds;
@@ -52,33 +52,28 @@ export type GroupRecord = {
   readonly updateTime: Time;
 };
 
-const timeRecord = (name: string) => defineRecord<{ readonly time: Time }>(name, 1, { time: number });
+const timeRecord = (name: string) => defineRecord<{ readonly time: Time }>(name, { time: number });
 
 export const scimTables = {
   token: defineTable({
     key: keyIn.service('sct'),
-    record: defineRecord<TokenRecord>('SCIM token', 1, { hash: text, formerHash: text, createTime: number }),
+    record: defineRecord<TokenRecord>('SCIM token', { hash: text, formerHash: text, createTime: number }),
   }),
   activity: defineTable({
     key: keyIn.service('sca'),
-    record: defineRecord<ActivityRecord>(
-      'SCIM activity',
-      2,
-      {
-        requestTime: number,
-        errorTime: number,
-        error: text,
-        isFailing: flag,
-        failed: listOf(text),
-        failTimes: listOf(number),
-      },
-      { failed: { since: 2, before: [] }, failTimes: { since: 2, before: [] } },
-    ),
+    record: defineRecord<ActivityRecord>('SCIM activity', {
+      requestTime: number,
+      errorTime: number,
+      error: text,
+      isFailing: flag,
+      failed: since(2, listOf(text), []),
+      failTimes: since(2, listOf(number), []),
+    }),
     backup: false,
   }),
   user: defineTable({
     key: keyIn.service<[accountId: string]>('scu'),
-    record: defineRecord<UserRecord>('SCIM user', 1, {
+    record: defineRecord<UserRecord>('SCIM user', {
       username: text,
       attributes: text,
       createTime: number,
@@ -92,17 +87,17 @@ export const scimTables = {
   /** Finds users by a value that several may have. */
   index: defineTable({
     key: keyIn.service<[hash: string, accountId: string]>('sci'),
-    record: defineRecord<object>('SCIM index entry', 1, {}),
+    record: defineRecord<object>('SCIM index entry', {}),
   }),
   /** Holds a value that only one may have: a user's `userName`, a group's `displayName`, or a group's team. */
   name: defineTable({
     key: keyIn.service<[hash: string]>('scn'),
-    record: defineRecord<{ readonly id: string }>('SCIM name', 1, { id: text }),
+    record: defineRecord<{ readonly id: string }>('SCIM name', { id: text }),
   }),
   /** The username that an owner has chosen for a `userName` that is not provisioned yet. */
   match: defineTable({
     key: keyIn.service<[hash: string]>('scm'),
-    record: defineRecord<{ readonly username: string; readonly accountId: string }>('SCIM match', 1, {
+    record: defineRecord<{ readonly username: string; readonly accountId: string }>('SCIM match', {
       username: text,
       accountId: text,
     }),
@@ -119,7 +114,7 @@ export const scimTables = {
   }),
   group: defineTable({
     key: keyIn.service<[id: string]>('scg'),
-    record: defineRecord<GroupRecord>('SCIM group', 1, {
+    record: defineRecord<GroupRecord>('SCIM group', {
       displayName: text,
       externalId: text,
       members: listOf(text),

@@ -1,7 +1,7 @@
 import { isoTime } from '../../../chat/context/iso-time.js';
 import type { ServiceRole, Time } from '../../../chat/context/types.js';
 import { keyIn } from '../../../chat/tables/partitions.js';
-import { defineRecord, kinds } from '../../../chat/tables/record.js';
+import { defineRecord, kinds, optionalSince, since } from '../../../chat/tables/record.js';
 import { defineTable } from '../../../chat/tables/table.js';
 
 const { text, number, flag, bytes, maybe, listOf, oneOf } = kinds;
@@ -61,9 +61,9 @@ export type FlowRecord = {
   readonly refreshToken: Uint8Array;
   /** 0: unknown. */
   readonly refreshExpireTime: Time;
-  /** An email address that the provider has verified. Since schema 7. */
+  /** An email address that the provider has verified. */
   readonly verifiedAddress?: string | undefined;
-  /** See `ExternalPerson`. Since schema 7. */
+  /** See `ExternalPerson`. */
   readonly objectId?: string | undefined;
 };
 
@@ -95,12 +95,12 @@ export const signInTables = {
   /** The account of a person at a provider. */
   person: defineTable({
     key: keyIn.signIn<[hash: string]>('p'),
-    record: defineRecord<{ readonly accountId: string }>('person at a provider', 1, { accountId: text }),
+    record: defineRecord<{ readonly accountId: string }>('person at a provider', { accountId: text }),
   }),
   /** The same, by account. */
   link: defineTable({
     key: keyIn.signIn<[accountId: string, hash: string]>('l'),
-    record: defineRecord<LinkRecord>('link to a provider', 1, {
+    record: defineRecord<LinkRecord>('link to a provider', {
       provider: text,
       issuer: text,
       subject: text,
@@ -118,79 +118,65 @@ export const signInTables = {
   }),
   flow: defineTable({
     key: keyIn.signIn<[id: string]>('f'),
-    record: defineRecord<FlowRecord>(
-      'sign-in that is going on',
-      3,
-      {
-        provider: text,
-        kind: oneOf('page', 'program'),
-        stage: oneOf('begun', 'away', 'back', 'proven', 'failed'),
-        accountId: text,
-        deviceName: text,
-        address: text,
-        typed: text,
-        origin: text,
-        state: text,
-        browser: text,
-        code: text,
-        nonce: text,
-        verifier: text,
-        expireTime: number,
-        failure: text,
-        issuer: text,
-        subject: text,
-        label: text,
-        displayName: text,
-        names: listOf(text),
-        groups: maybe(listOf(text)),
-        sid: text,
-        refreshToken: bytes,
-        refreshExpireTime: number,
-        verifiedAddress: text,
-        objectId: text,
-      },
-      {
-        refreshExpireTime: { since: 2, before: 0 },
-        verifiedAddress: { since: 3, before: undefined },
-        objectId: { since: 3, before: undefined },
-      },
-    ),
+    record: defineRecord<FlowRecord>('sign-in that is going on', {
+      provider: text,
+      kind: oneOf('page', 'program'),
+      stage: oneOf('begun', 'away', 'back', 'proven', 'failed'),
+      accountId: text,
+      deviceName: text,
+      address: text,
+      typed: text,
+      origin: text,
+      state: text,
+      browser: text,
+      code: text,
+      nonce: text,
+      verifier: text,
+      expireTime: number,
+      failure: text,
+      issuer: text,
+      subject: text,
+      label: text,
+      displayName: text,
+      names: listOf(text),
+      groups: maybe(listOf(text)),
+      sid: text,
+      refreshToken: bytes,
+      refreshExpireTime: since(2, number, 0),
+      verifiedAddress: optionalSince(3, text, ''),
+      objectId: optionalSince(3, text, ''),
+    }),
   }),
   /** The sign-in that a code typed by a person belongs to. */
   typedCode: defineTable({
     key: keyIn.signIn<[code: string]>('c'),
-    record: defineRecord<{ readonly flowId: string }>('code of a sign-in', 1, { flowId: text }),
+    record: defineRecord<{ readonly flowId: string }>('code of a sign-in', { flowId: text }),
   }),
   session: defineTable({
     key: keyIn.signIn<[accountId: string, sessionId: string]>('s'),
-    record: defineRecord<ProviderSessionRecord>(
-      'session through a provider',
-      2,
-      {
-        provider: text,
-        issuer: text,
-        subject: text,
-        sid: text,
-        refreshToken: bytes,
-        refreshExpireTime: number,
-      },
-      { refreshExpireTime: { since: 2, before: 0 } },
-    ),
+    record: defineRecord<ProviderSessionRecord>('session through a provider', {
+      provider: text,
+      issuer: text,
+      subject: text,
+      sid: text,
+      refreshToken: bytes,
+      refreshExpireTime: since(2, number, 0),
+    }),
   }),
   /** A session here, by the provider's own session. The key has everything. */
   sid: defineTable({
     key: keyIn.signIn<[hash: string, accountId: string, sessionId: string]>('d'),
-    record: defineRecord<{ readonly createTime: Time }>('session of a provider', 1, { createTime: number }),
+    record: defineRecord<{ readonly createTime: Time }>('session of a provider', { createTime: number }),
   }),
   /** A message of a provider that was carried out. */
   notice: defineTable({
     key: keyIn.signIn<[hash: string]>('n'),
-    record: defineRecord<{ readonly expireTime: Time }>('message of a provider', 1, { expireTime: number }),
+    record: defineRecord<{ readonly expireTime: Time }>('message of a provider', { expireTime: number }),
   }),
   /** What a person has through its groups at a provider (identities/group-sync.ts). */
   given: defineTable({
     key: keyIn.service<[accountId: string, source: string]>('g'),
-    record: defineRecord<GrantRecord>('grant of a provider', 1, {
+    record: defineRecord<GrantRecord>('grant of a provider', {
       role: oneOf('', 'owner', 'administrator'),
       before: oneOf('', 'owner', 'administrator', 'member', 'guest'),
       groupIds: listOf(text),
@@ -200,6 +186,6 @@ export const signInTables = {
   /** Seals what others have entrusted to the service (oidc/token-cipher.ts). */
   sealSecret: defineTable({
     key: keyIn.store('seal'),
-    record: defineRecord<{ readonly secret: Uint8Array }>('secret of seals', 1, { secret: bytes }),
+    record: defineRecord<{ readonly secret: Uint8Array }>('secret of seals', { secret: bytes }),
   }),
 };

@@ -75,9 +75,7 @@ export const botField = accountField({
 });
 
 /** By account id. */
-async function readBots(
-  reader: RowReader,
-): Promise<ReadonlyMap<string, BotField>> {
+async function readBots(reader: RowReader): Promise<ReadonlyMap<string, BotField>> {
   const rows = await readRows(reader, tables.bot.range());
   const elsewhere = rows.filter(({ record }) => record.external);
   const bots = new Map<string, BotField>();

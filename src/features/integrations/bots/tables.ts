@@ -36,12 +36,12 @@ export type HookRow = RowOf<typeof botTables.hook>;
 /** Who has made the bot, the token or the hook with this id and time. */
 export type BotMakerRecord = { readonly id: string; readonly createTime: Time; readonly makerId: string };
 
-const lastUse = defineRecord<{ readonly time: Time }>('last use of a bot', 1, { time: number });
+const lastUse = defineRecord<{ readonly time: Time }>('last use of a bot', { time: number });
 
 export const botTables = {
   hook: defineTable({
     key: keyIn.bots<[groupId: string, id: string]>('h'),
-    record: defineRecord<HookRecord>('hook', 1, {
+    record: defineRecord<HookRecord>('hook', {
       ...{ accountId: text, url: text, events: listOf(oneOf(...hookEvents)), command: text, withBots: flag },
       ...{ secret: bytes, createTime: number, seq: number, change: number, lastNumber: number },
       ...{ queue: listOf(number), failTime: number, retryTime: number, problem: text, stopped: flag },
@@ -50,7 +50,7 @@ export const botTables = {
   }),
   maker: defineTable({
     key: keyIn.user<[id: string, createTime: string]>('bmk'),
-    record: defineRecord<BotMakerRecord>('maker of a bot', 1, {
+    record: defineRecord<BotMakerRecord>('maker of a bot', {
       id: text,
       createTime: number,
       makerId: text,

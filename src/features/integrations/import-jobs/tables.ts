@@ -33,7 +33,7 @@ export type DocumentName = 'choices' | 'report';
 export const importJobTables = {
   job: defineTable({
     key: keyIn.service('ij'),
-    record: defineRecord<JobRecord>('import job', 1, {
+    record: defineRecord<JobRecord>('import job', {
       id: kinds.text,
       state: kinds.oneOf('uploading', 'previewing', 'ready', 'importing', 'done', 'failed', 'canceled'),
       fileName: kinds.text,
@@ -63,7 +63,7 @@ export const importJobTables = {
   /** The job's choices and its report, as compressed JSON in pieces. Written together with the job. */
   jobDocument: defineTable({
     key: keyIn.service<[name: DocumentName, piece: number]>('ijd'),
-    record: defineRecord<{ readonly bytes: Uint8Array }>('piece of an import document', 1, {
+    record: defineRecord<{ readonly bytes: Uint8Array }>('piece of an import document', {
       bytes: kinds.bytes,
     }),
     backup: false,

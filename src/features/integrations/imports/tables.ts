@@ -17,7 +17,7 @@ export type ImportedPersonRecord = {
 export const importTables = {
   person: defineTable({
     key: keyIn.service<[hash: string]>('m'),
-    record: defineRecord<ImportedPersonRecord>('imported person', 1, {
+    record: defineRecord<ImportedPersonRecord>('imported person', {
       accountId: kinds.text,
       mark: kinds.text,
       complete: kinds.flag,
@@ -26,6 +26,6 @@ export const importTables = {
   /** The existing group that has the history of another chat's channel, by a hash of the channel's key. It outlasts the group. */
   merge: defineTable({
     key: keyIn.service<[hash: string]>('mg'),
-    record: defineRecord<{ readonly groupId: string }>('merged channel', 1, { groupId: kinds.text }),
+    record: defineRecord<{ readonly groupId: string }>('merged channel', { groupId: kinds.text }),
   }),
 };

@@ -72,7 +72,7 @@ function kindOf<T>(schema: z.ZodType<T>): (value: unknown) => value is T {
 export const integrationTables = {
   integration: defineTable({
     key: keyIn.user<[tokenId: string]>('in'),
-    record: defineRecord<IntegrationRecord>('integration', 1, {
+    record: defineRecord<IntegrationRecord>('integration', {
       pagesAll: flag,
       keyScope: text,
       rules: kindOf<AlertRules>(rules),
@@ -82,7 +82,7 @@ export const integrationTables = {
   }),
   request: defineTable({
     key: keyIn.user<[keyScope: string, slot: RequestSlot]>('inr'),
-    record: defineRecord<RequestRecord>('request to an integration', 1, {
+    record: defineRecord<RequestRecord>('request to an integration', {
       time: number,
       format: text,
       note: text,

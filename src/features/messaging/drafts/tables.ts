@@ -18,7 +18,7 @@ const { text, number } = kinds;
 export const draftTables = {
   draft: defineTable({
     key: keyIn.user<[conversationId: string]>('d'),
-    record: defineRecord<DraftRecord>('draft', 1, { text, version: number, saveTime: number }),
+    record: defineRecord<DraftRecord>('draft', { text, version: number, saveTime: number }),
     changeEvent: {
       list: 'drafts',
       live: ({ parts: [, conversationId], record }) => draftEvent({ conversationId, ...record }),
@@ -33,7 +33,7 @@ export const draftTables = {
   /** Written with every change to a draft. It stays when there are no drafts. */
   head: defineTable({
     key: keyIn.user('dn'),
-    record: defineRecord<HeadRecord>('count of drafts', 1, { lastVersion: number, removed: text }),
+    record: defineRecord<HeadRecord>('count of drafts', { lastVersion: number, removed: text }),
     changeEvent: {
       list: 'drafts',
       live: ({ record: { removed, lastVersion } }) =>

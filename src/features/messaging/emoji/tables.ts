@@ -10,17 +10,17 @@ const { text } = kinds;
 export const emojiTables = {
   emoji: defineTable({
     key: keyIn.service<[name: string]>('em'),
-    record: defineRecord<EmojiRecord>('emoji', 1, { name: text, fileId: text, creatorId: text }),
+    record: defineRecord<EmojiRecord>('emoji', { name: text, fileId: text, creatorId: text }),
   }),
   /** The index by picture, for downloads and the collector. */
   byFile: defineTable({
     key: keyIn.service<[fileId: string, name: string]>('emf'),
-    record: defineRecord<object>('picture of an emoji', 1, {}),
+    record: defineRecord<object>('picture of an emoji', {}),
   }),
   /** Written with every change, for the event streams. */
   head: defineTable({
     key: keyIn.service('emn'),
-    record: defineRecord<object>('head of emoji', 1, {}),
+    record: defineRecord<object>('head of emoji', {}),
     changeEvent: { list: 'emoji', everybody: true },
   }),
 };

@@ -1,10 +1,10 @@
 import { keyIn } from '../../../chat/tables/partitions.js';
-import { defineRecord, kinds } from '../../../chat/tables/record.js';
+import { defineRecord, kinds, optionalSince } from '../../../chat/tables/record.js';
 import { defineTable } from '../../../chat/tables/table.js';
 
 type SumRecord = { readonly files: number; readonly bytes: number };
 
-/** `leaving`: the file is about to be deleted, so `FileQuota.settle` must keep this row. Since schema 7. */
+/** `leaving`: the file is about to be deleted, so `FileQuota.settle` must keep this row. */
 type OwnFileRecord = { readonly size: number; readonly leaving?: boolean };
 
 const { number, flag } = kinds;
@@ -14,18 +14,16 @@ export const quotaTables = {
   /** The space of a file that the user has uploaded. A packed file counts only in the sum. */
   file: defineTable({
     key: keyIn.user<[fileId: string]>('f'),
-    record: defineRecord<OwnFileRecord>(
-      'own file',
-      2,
-      { size: number, leaving: flag },
-      { leaving: { since: 2, before: undefined } },
-    ),
+    record: defineRecord<OwnFileRecord>('own file', {
+      size: number,
+      leaving: optionalSince(2, flag),
+    }),
     backup: 'lasting',
     export: 'derived',
   }),
   sum: defineTable({
     key: keyIn.user('fn'),
-    record: defineRecord<SumRecord>('space of files', 1, { files: number, bytes: number }),
+    record: defineRecord<SumRecord>('space of files', { files: number, bytes: number }),
     export: 'derived',
   }),
 };

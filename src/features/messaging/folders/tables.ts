@@ -17,12 +17,12 @@ const { text, flag, number } = kinds;
 export const folderTables = {
   folder: defineTable({
     key: keyIn.user<[folderId: string]>('lf'),
-    record: defineRecord<FolderRecord>('folder', 1, { id: text, name: text, collapsed: flag, order: number }),
+    record: defineRecord<FolderRecord>('folder', { id: text, name: text, collapsed: flag, order: number }),
   }),
   /** A conversation in a folder. */
   entry: defineTable({
     key: keyIn.user<[folderId: string, conversationId: string]>('le'),
-    record: defineRecord<FolderEntryRecord>('entry of a folder', 1, {
+    record: defineRecord<FolderEntryRecord>('entry of a folder', {
       folderId: text,
       conversationId: text,
     }),
@@ -30,7 +30,7 @@ export const folderTables = {
   /** Checked and written with every change to the folders. Only its revision matters. */
   head: defineTable({
     key: keyIn.user('lh'),
-    record: defineRecord<{ readonly changeTime: number }>('head of folders', 1, { changeTime: number }),
+    record: defineRecord<{ readonly changeTime: number }>('head of folders', { changeTime: number }),
     changeEvent: 'folders',
     export: 'derived',
   }),

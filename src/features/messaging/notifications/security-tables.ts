@@ -23,7 +23,7 @@ export const securityTables = {
   /** A notice that has not been sent by this method yet. */
   securityNotice: defineTable({
     key: keyIn.service<SecurityTimer>('sn'),
-    record: defineRecord<SecurityEvent>('security notice', 1, {
+    record: defineRecord<SecurityEvent>('security notice', {
       type: oneOf('device', 'keys'),
       accountId: text,
       sessionId: text,

@@ -12,7 +12,7 @@ const { text, number, flag } = kinds;
 export const reminderTables = {
   reminder: defineTable({
     key: keyIn.user<[conversationId: string, seq: number]>('rm'),
-    record: defineRecord<ReminderRecord>('reminder about a message', 1, {
+    record: defineRecord<ReminderRecord>('reminder about a message', {
       conversationId: text,
       seq: number,
       remindTime: number,
@@ -28,7 +28,7 @@ export const reminderTables = {
   }),
   textReminder: defineTable({
     key: keyIn.user<[id: string]>('rmt'),
-    record: defineRecord<TextReminder>('reminder with a text', 1, {
+    record: defineRecord<TextReminder>('reminder with a text', {
       id: text,
       text,
       remindTime: number,
@@ -45,13 +45,13 @@ export const reminderTables = {
   /** Written with every change of the list. */
   head: defineTable({
     key: keyIn.user('rmn'),
-    record: defineRecord<object>('head of reminders', 1, {}),
+    record: defineRecord<object>('head of reminders', {}),
     changeEvent: 'reminders',
     export: 'derived',
   }),
   /** For a text reminder, the key has its id in place of the conversation, and 0 as the number. */
   timer: defineTable({
     key: keyIn.service<[time: number, accountId: string, conversationId: string, seq: number]>('rm'),
-    record: defineRecord<object>('timer of a reminder', 1, {}),
+    record: defineRecord<object>('timer of a reminder', {}),
   }),
 };

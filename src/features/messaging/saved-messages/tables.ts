@@ -16,13 +16,13 @@ const { number } = kinds;
 export const savedTables = {
   saved: defineTable({
     key: keyIn.user<[conversationId: string, seq: number]>('k'),
-    record: defineRecord<SavedRecord>('saved message', 1, { order: number, saveTime: number }),
+    record: defineRecord<SavedRecord>('saved message', { order: number, saveTime: number }),
     accountExport: { addsTo: 'message', ownOnly: true, fields: () => ({ saved: true }) },
   }),
   /** Written with every change of the list. It stays when the list is empty. */
   head: defineTable({
     key: keyIn.user('kn'),
-    record: defineRecord<HeadRecord>('count of saved messages', 1, { count: number, lastOrder: number }),
+    record: defineRecord<HeadRecord>('count of saved messages', { count: number, lastOrder: number }),
     changeEvent: 'saved',
   }),
 };

@@ -1,5 +1,4 @@
 import { z } from 'zod';
-import { isGroupId } from '../../../chat/context/ids.js';
 import { isoTime } from '../../../chat/context/iso-time.js';
 import { accountLines } from '../../../export-format/export-part.js';
 import { scheduledTables, timerOf } from './tables.js';

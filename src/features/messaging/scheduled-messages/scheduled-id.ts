@@ -7,11 +7,6 @@ export function isScheduledId(id: string): boolean {
   return id.length <= maxClientMessageId && /^[\x21-\x7e]+$/.test(id);
 }
 
-/** Whether the id needs schema 6 and export version 6. Programs with schema 5 cannot cancel or import it. */
-export function isExtendedId(id: string): boolean {
-  return isScheduledId(id) && !/^[\w-]{1,32}$/.test(id);
-}
-
 /** The id of the sent message. A hash has another prefix, so that it never equals the result for a short id. */
 export function clientMessageIdOf(id: string): string {
   const plain = `scheduled-${id}`;

@@ -31,7 +31,7 @@ export type ScheduledRecord = {
 export const scheduledTables = {
   message: defineTable({
     key: keyIn.user<[id: string]>('o'),
-    record: defineRecord<ScheduledRecord>('scheduled message', 1, {
+    record: defineRecord<ScheduledRecord>('scheduled message', {
       ...{ conversationId: text, peerId: text, text, sendTime: number },
       ...{ replyTo: number, threadSeq: number, alsoToGroup: flag, title: text },
       state: oneOf('waiting', 'sending', 'refused'),
@@ -48,18 +48,18 @@ export const scheduledTables = {
   /** Written with every change to the scheduled messages. It stays when there are none. */
   head: defineTable({
     key: keyIn.user('on'),
-    record: defineRecord<{ readonly count: number }>('count of scheduled messages', 1, { count: number }),
+    record: defineRecord<{ readonly count: number }>('count of scheduled messages', { count: number }),
     changeEvent: 'scheduled',
     export: 'derived',
   }),
   timer: defineTable({
     key: keyIn.service<TimerKey>('e'),
-    record: defineRecord<object>('timer of a scheduled message', 1, {}),
+    record: defineRecord<object>('timer of a scheduled message', {}),
   }),
   /** Exists from a rewind until the messages are held that came due before the service started again. */
   reopening: defineTable({
     key: keyIn.store('reopening'),
-    record: defineRecord<object>('reopening after a rewind', 1, {}),
+    record: defineRecord<object>('reopening after a rewind', {}),
   }),
 };
 

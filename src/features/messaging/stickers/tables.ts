@@ -19,7 +19,7 @@ export const stickerTables = {
   /** Its file stays as long as this row. */
   sticker: defineTable({
     key: keyIn.user<[fileId: string]>('j'),
-    record: defineRecord<StickerRecord>('sticker', 1, { file: isAttachedFile, order: kinds.number }),
+    record: defineRecord<StickerRecord>('sticker', { file: isAttachedFile, order: kinds.number }),
     accountExport: {
       position: 100,
       lines: ({ record }) => [{ type: 'sticker', files: [accountFileFields(toFile(record.file))] }],
@@ -28,7 +28,7 @@ export const stickerTables = {
   /** Written with every change to the stickers. It stays when there are none. */
   head: defineTable({
     key: keyIn.user('jn'),
-    record: defineRecord<HeadRecord>('head of stickers', 1, { notesSeq: kinds.number }),
+    record: defineRecord<HeadRecord>('head of stickers', { notesSeq: kinds.number }),
     changeEvent: 'stickers',
   }),
 };

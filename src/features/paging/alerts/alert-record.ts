@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import type { Time } from '../../../chat/context/types.js';
-import { defineRecord, kinds } from '../../../chat/tables/record.js';
+import { defineRecord, kinds, optionalSince, since } from '../../../chat/tables/record.js';
 import type { RecordType } from '../../../chat/tables/record.js';
 import { hour } from '../../../platform/time/durations.js';
 
@@ -89,55 +89,37 @@ export const blankAlert: AlertRecord = {
 
 type Stored = Omit<AlertRecord, 'urgentAction'> & Partial<Pick<AlertRecord, 'urgentAction'>>;
 
-const stored = defineRecord<Stored>(
-  'post of a webhook',
-  3,
-  {
-    id: text,
-    step: number,
-    seq: number,
-    knownSeq: number,
-    thread: number,
-    text,
-    reply: text,
-    hash: text,
-    resolved: flag,
-    labels: listOf(text),
-    count: number,
-    known: listOf(text),
-    time: number,
-    wakeTime: number,
-    urgentAction: oneOf('', 'ring', 'resolve'),
-    urgentSeq: number,
-    urgentIds: listOf(text),
-    urgentCount: number,
-    groupId: text,
-    names: listOf(text),
-    startTime: number,
-    endTime: number,
-    pageTime: number,
-    resolveTime: number,
-    isUnpaged: flag,
-  },
-  {
-    urgentAction: { since: 2, before: undefined },
-    urgentSeq: { since: 2, before: 0 },
-    urgentIds: { since: 2, before: [] },
-    urgentCount: { since: 2, before: 0 },
-    groupId: { since: 3, before: '' },
-    names: { since: 3, before: [] },
-    startTime: { since: 3, before: 0 },
-    endTime: { since: 3, before: 0 },
-    pageTime: { since: 3, before: 0 },
-    resolveTime: { since: 3, before: 0 },
-    isUnpaged: { since: 3, before: false },
-  },
-  ({ groupId, isUnpaged, urgentSeq }) => (groupId !== '' ? 3 : isUnpaged && urgentSeq === 0 ? 1 : 2),
-);
+const stored = defineRecord<Stored>('post of a webhook', {
+  id: text,
+  step: number,
+  seq: number,
+  knownSeq: number,
+  thread: number,
+  text,
+  reply: text,
+  hash: text,
+  resolved: flag,
+  labels: listOf(text),
+  count: number,
+  known: listOf(text),
+  time: number,
+  wakeTime: number,
+  urgentAction: optionalSince(2, oneOf('', 'ring', 'resolve')),
+  urgentSeq: since(2, number, 0),
+  urgentIds: since(2, listOf(text), []),
+  urgentCount: since(2, number, 0),
+  groupId: since(3, text, ''),
+  names: since(3, listOf(text), []),
+  startTime: since(3, number, 0),
+  endTime: since(3, number, 0),
+  pageTime: since(3, number, 0),
+  resolveTime: since(3, number, 0),
+  isUnpaged: since(3, flag, false),
+});
 
-/** Version 1 is for alerts that never paged, and older nodes rely on that. */
+/** A record of version 1 belongs to an alert that never paged. */
 export const alertRecord: RecordType<AlertRecord> = {
-  encode: (record, version) => stored.encode(record, version),
+  encode: (record) => stored.encode(record),
   decode(bytes) {
     const { urgentAction, ...record } = stored.decode(bytes);
     return {

@@ -53,7 +53,7 @@ export const alertTables = {
   }),
   storm: defineTable({
     key: keyIn.bots<StormId>('s'),
-    record: defineRecord<StormRecord>('storm of alerts', 1, {
+    record: defineRecord<StormRecord>('storm of alerts', {
       ...{ knownSeq: number, pageSeq: number, lastSeq: number, count: number, firing: number },
       ...{ expiredSeq: number, pageTime: number, time: number },
     }),
@@ -61,18 +61,18 @@ export const alertTables = {
   /** An alert that waits for a storm's page, or whose page is open. */
   merged: defineTable({
     key: keyIn.bots<[...StormId, seq: number]>('m'),
-    record: defineRecord<object>('merged alert', 1, {}),
+    record: defineRecord<object>('merged alert', {}),
   }),
   /** A merged or held alert that no longer needs a page. It keeps a slow node from merging the alert. */
   ended: defineTable({
     key: keyIn.bots<[groupId: string, botId: string, seq: number]>('me'),
-    record: defineRecord<object>('ended alert', 1, {}),
+    record: defineRecord<object>('ended alert', {}),
     backup: false,
   }),
   /** Written by the feature `monitors`, and declared here because all alerts obey it. */
   window: defineTable({
     key: keyIn.bots<[groupId: string, id: string]>('mw'),
-    record: defineRecord<WindowRecord>('maintenance window', 1, {
+    record: defineRecord<WindowRecord>('maintenance window', {
       ...{ sourceKind: oneOf(...alertSourceKinds), sourceId: text, startTime: number, endTime: number },
       ...{ reason: text, creatorId: text },
     }),
@@ -80,7 +80,7 @@ export const alertTables = {
   /** An alert that pages once no window covers it. The key ends with that of its `post` row. `monitorId`: '' for none. */
   held: defineTable({
     key: keyIn.bots<[groupId: string, botId: string, subject: string, id: string]>('mh'),
-    record: defineRecord<{ readonly monitorId: string }>('held alert', 1, { monitorId: text }),
+    record: defineRecord<{ readonly monitorId: string }>('held alert', { monitorId: text }),
   }),
   /** An alert that still fires after its storm's page has stopped ringing. That page covers `firstSeq` to `lastSeq`. */
   covered: defineTable({
@@ -90,6 +90,6 @@ export const alertTables = {
       readonly firstSeq: number;
       readonly lastSeq: number;
       readonly time: Time;
-    }>('covered alert', 1, { pageSeq: number, firstSeq: number, lastSeq: number, time: number }),
+    }>('covered alert', { pageSeq: number, firstSeq: number, lastSeq: number, time: number }),
   }),
 };

@@ -136,7 +136,7 @@ export const contactTables = {
   /** Outside the users' partitions, because an incoming SMS must find its person. */
   contacts: defineTable({
     key: keyIn.service<[accountId: string]>('cm'),
-    record: defineRecord<ContactsRecord>('contact methods', 1, {
+    record: defineRecord<ContactsRecord>('contact methods', {
       methods: listOf(isMethod),
       withText: flag,
       language: oneOf('en', 'de'),
@@ -154,7 +154,7 @@ export const contactTables = {
   }),
   settings: defineTable({
     key: keyIn.service('cms'),
-    record: defineRecord<PagingSettings>('paging settings', 1, {
+    record: defineRecord<PagingSettings>('paging settings', {
       withText: flag,
       smsBurst: number,
       smsPerDay: number,
@@ -167,7 +167,7 @@ export const contactTables = {
   /** `page`: see `pageKey`. After a restore, the page's next attempt starts all methods again. */
   ladder: defineTable({
     key: keyIn.service<[page: string, accountId: string]>('cml'),
-    record: defineRecord<LadderRecord>('progress of contact methods', 1, {
+    record: defineRecord<LadderRecord>('progress of contact methods', {
       source: oneOf(...pageSources),
       pageId: text,
       recipient: number,
@@ -184,7 +184,7 @@ export const contactTables = {
   /** The page that a reply with this code acknowledges. */
   replyCode: defineTable({
     key: keyIn.service<[accountId: string, code: string]>('cmr'),
-    record: defineRecord<{ readonly page: string; readonly time: Time }>('reply code', 1, {
+    record: defineRecord<{ readonly page: string; readonly time: Time }>('reply code', {
       page: text,
       time: number,
     }),
@@ -193,12 +193,12 @@ export const contactTables = {
   /** `owner`: an account's id, or `workspace`. */
   usage: defineTable({
     key: keyIn.service<[owner: string, counter: string]>('cmu'),
-    record: defineRecord<UsageRecord>('count of sends', 1, { slots: listOf(listOf(number)) }),
+    record: defineRecord<UsageRecord>('count of sends', { slots: listOf(listOf(number)) }),
     backup: false,
   }),
   provider: defineTable({
     key: keyIn.service<[kind: ContactKind]>('cmp'),
-    record: defineRecord<ProviderRecord>('state of a paging provider', 1, {
+    record: defineRecord<ProviderRecord>('state of a paging provider', {
       failures: number,
       isRejected: flag,
       cause: text,
@@ -208,7 +208,7 @@ export const contactTables = {
   }),
   providerSetup: defineTable({
     key: keyIn.service<[provider: ProviderName]>('cmv'),
-    record: defineRecord<SetupRecord>('paging provider', 1, {
+    record: defineRecord<SetupRecord>('paging provider', {
       url: text,
       account: text,
       sender: text,
@@ -219,7 +219,7 @@ export const contactTables = {
   }),
   providerSecret: defineTable({
     key: keyIn.service<[provider: ProviderName]>('cmvs'),
-    record: defineRecord<SecretRecord>('secret of a paging provider', 1, { login: text, secret: text }),
+    record: defineRecord<SecretRecord>('secret of a paging provider', { login: text, secret: text }),
     // It can spend the account's money, and sign acknowledgments.
     backup: false,
   }),

@@ -1,5 +1,5 @@
 import { keyIn } from '../../../chat/tables/partitions.js';
-import { defineRecord, kinds } from '../../../chat/tables/record.js';
+import { defineRecord, kinds, optionalSince } from '../../../chat/tables/record.js';
 import { defineTable } from '../../../chat/tables/table.js';
 import { timelineEntry } from '../../../chat/tables/timeline-records.js';
 import type { TimelinePosition } from '../../../chat/tables/timeline-records.js';
@@ -13,7 +13,7 @@ export type DrillAudience = {
   readonly everybody: boolean;
   readonly accountIds: readonly string[];
   readonly teams: readonly string[];
-  /** They get an email too. Since schema 7. */
+  /** They get an email too. */
   readonly email?: boolean | undefined;
 };
 
@@ -27,28 +27,27 @@ export type DrillResultRecord = Omit<DrillResult, 'deliveries' | 'encryption'> &
 /** Per channel, how many of the warnings about this expiry are dealt with. */
 type ExpiryWarning = { readonly expireTime: Time; readonly pushed: number; readonly mailed: number };
 
-const audience = { everybody: flag, accountIds: listOf(text), teams: listOf(text), email: flag };
-const added = { email: { since: 2, before: undefined } };
+const audience = {
+  everybody: flag,
+  accountIds: listOf(text),
+  teams: listOf(text),
+  email: optionalSince(2, flag),
+};
 
 export const drillTables = {
   drill: defineTable({
     key: keyIn.service<[id: string]>('dr'),
-    record: defineRecord<DrillRecord>(
-      'drill',
-      2,
-      {
-        id: text,
-        createTime: number,
-        state: oneOf('listing', 'sending', 'sent'),
-        ...audience,
-      },
-      added,
-    ),
+    record: defineRecord<DrillRecord>('drill', {
+      id: text,
+      createTime: number,
+      state: oneOf('listing', 'sending', 'sent'),
+      ...audience,
+    }),
     changeEvent: { list: 'drill', everybody: true, live: () => undefined },
   }),
   result: defineTable({
     key: keyIn.service<[id: string, accountId: string]>('drp'),
-    record: defineRecord<DrillResultRecord>('drill result', 1, {
+    record: defineRecord<DrillResultRecord>('drill result', {
       accountId: text,
       username: text,
       reach: oneOf(...drillReaches),
@@ -58,20 +57,15 @@ export const drillTables = {
   }),
   schedule: defineTable({
     key: keyIn.service('drs'),
-    record: defineRecord<Omit<DrillSchedule, 'to'> & DrillAudience>(
-      'drill schedule',
-      2,
-      {
-        nextTime: number,
-        intervalDays: number,
-        ...audience,
-      },
-      added,
-    ),
+    record: defineRecord<Omit<DrillSchedule, 'to'> & DrillAudience>('drill schedule', {
+      nextTime: number,
+      intervalDays: number,
+      ...audience,
+    }),
   }),
   expiryWarning: defineTable({
     key: keyIn.service<[accountId: string, sessionId: string]>('drw'),
-    record: defineRecord<ExpiryWarning>('expiry warning', 1, {
+    record: defineRecord<ExpiryWarning>('expiry warning', {
       expireTime: number,
       pushed: number,
       mailed: number,

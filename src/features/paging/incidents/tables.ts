@@ -1,6 +1,6 @@
 import type { Time } from '../../../chat/context/types.js';
 import { keyIn } from '../../../chat/tables/partitions.js';
-import { defineRecord, kinds } from '../../../chat/tables/record.js';
+import { defineRecord, kinds, since } from '../../../chat/tables/record.js';
 import { defineTable } from '../../../chat/tables/table.js';
 import { incidentSeverities, incidentStatuses } from '../../../model/incidents/incident.js';
 import type { IncidentSeverity, IncidentStatus } from '../../../model/incidents/incident.js';
@@ -72,29 +72,24 @@ export const incidentTables = {
   /** Every change of the next three tables checks and rewrites it. */
   incident: defineTable({
     key: keyIn.conversation('ic'),
-    record: defineRecord<IncidentRecord>(
-      'incident',
-      2,
-      {
-        severity: oneOf(...incidentSeverities),
-        status: oneOf(...incidentStatuses),
-        lead: number,
-        declareTime: number,
-        changeTime: number,
-        resolveTime: number,
-        resolveSeq: number,
-        updateSeq: number,
-        updateTime: number,
-        intervalSeconds: number,
-        announcementId: text,
-        entryCount: number,
-        lastNumber: number,
-        requests: listOf(text),
-        pageTime: number,
-        answerTime: number,
-      },
-      { pageTime: { since: 2, before: 0 }, answerTime: { since: 2, before: 0 } },
-    ),
+    record: defineRecord<IncidentRecord>('incident', {
+      severity: oneOf(...incidentSeverities),
+      status: oneOf(...incidentStatuses),
+      lead: number,
+      declareTime: number,
+      changeTime: number,
+      resolveTime: number,
+      resolveSeq: number,
+      updateSeq: number,
+      updateTime: number,
+      intervalSeconds: number,
+      announcementId: text,
+      entryCount: number,
+      lastNumber: number,
+      requests: listOf(text),
+      pageTime: since(2, number, 0),
+      answerTime: since(2, number, 0),
+    }),
     changeEvent: {
       list: 'incidents',
       members: true,
@@ -105,7 +100,7 @@ export const incidentTables = {
   }),
   change: defineTable({
     key: keyIn.conversation<[number: number]>('icc'),
-    record: defineRecord<ChangeRecord>('change of an incident', 1, {
+    record: defineRecord<ChangeRecord>('change of an incident', {
       time: number,
       by: number,
       severity: oneOf('', ...incidentSeverities),
@@ -115,7 +110,7 @@ export const incidentTables = {
   }),
   mark: defineTable({
     key: keyIn.conversation<[seq: number]>('icm'),
-    record: defineRecord<MarkRecord>('marked message of an incident', 1, {
+    record: defineRecord<MarkRecord>('marked message of an incident', {
       time: number,
       by: number,
       update: flag,
@@ -125,7 +120,7 @@ export const incidentTables = {
   }),
   attached: defineTable({
     key: keyIn.conversation<[alertConversationId: string, seq: number]>('ica'),
-    record: defineRecord<AttachedRecord>('alert of an incident', 1, { time: number, by: number, number }),
+    record: defineRecord<AttachedRecord>('alert of an incident', { time: number, by: number, number }),
   }),
 
   // The rest only helps to find incidents. The rows above decide.
@@ -133,7 +128,7 @@ export const incidentTables = {
   /** Written before an incident is declared or reopened, and deleted once its resolution is carried out. */
   active: defineTable({
     key: keyIn.service<[incidentId: string]>('ico'),
-    record: defineRecord<ActiveRecord>('active incident', 1, {
+    record: defineRecord<ActiveRecord>('active incident', {
       time: number,
       reminded: listOf(text),
       remindTime: number,
@@ -142,16 +137,16 @@ export const incidentTables = {
   /** Written before `active` is deleted. It stays if the incident is reopened. */
   past: defineTable({
     key: keyIn.service<[declareTime: Time, incidentId: string]>('icp'),
-    record: defineRecord<object>('past incident', 1, {}),
+    record: defineRecord<object>('past incident', {}),
   }),
   /** Written before the alert is attached, and kept when it is detached. Without an incident, it is a reservation. */
   link: defineTable({
     key: keyIn.service<[alertConversationId: string, seq: number, incidentId: string]>('icl'),
-    record: defineRecord<{ readonly time: Time }>('link from an alert to an incident', 1, { time: number }),
+    record: defineRecord<{ readonly time: Time }>('link from an alert to an incident', { time: number }),
   }),
   /** Written with each `link`. */
   linkHead: defineTable({
     key: keyIn.service('icn'),
-    record: defineRecord<object>('head of links to incidents', 1, {}),
+    record: defineRecord<object>('head of links to incidents', {}),
   }),
 };

@@ -1,7 +1,7 @@
 import type { Time } from '../../../chat/context/types.js';
 import type { Transaction } from '../../../chat/store-access/transaction.js';
 import { keyIn } from '../../../chat/tables/partitions.js';
-import { defineRecord, kinds } from '../../../chat/tables/record.js';
+import { defineRecord, kinds, since } from '../../../chat/tables/record.js';
 import { defineTable } from '../../../chat/tables/table.js';
 import type { HeartbeatSettings } from '../../../model/content/monitors.js';
 
@@ -51,36 +51,34 @@ export type HeartbeatRecord = Omit<HeartbeatSettings, 'cron' | 'timeZone'> &
 export const monitorTables = {
   heartbeat: defineTable({
     key: keyIn.bots<[id: string]>('hb'),
-    record: defineRecord<HeartbeatRecord>(
-      'heartbeat monitor',
-      2,
-      {
-        ...{ groupId: text, botId: text, name: text, periodSeconds: number, graceSeconds: number },
-        ...{ secretHash: text, state: oneOf('waiting', 'called', 'paused', 'deleted') },
-        ...{ lastCallTime: number, expectTime: number, excuses: number, outages: number },
-        ...{ cause: oneOf('', 'missed', 'unsure', 'failed', 'unfinished'), downTime: number, upTime: number },
-        ...{ lastSeenTime: number, report: oneOf('due', 'posted', 'refused') },
-        cron: text,
-        timeZone: text,
-        startTime: number,
-        exitCode: number,
-        log: text,
-      },
-      {
-        cron: { since: 2, before: '' },
-        timeZone: { since: 2, before: '' },
-        startTime: { since: 2, before: 0 },
-        exitCode: { since: 2, before: 0 },
-        log: { since: 2, before: '' },
-      },
-      ({ cron, startTime, exitCode, log, cause }) =>
-        cron !== '' || startTime > 0 || exitCode > 0 || log !== '' || cause === 'unfinished' ? 2 : 1,
-    ),
+    record: defineRecord<HeartbeatRecord>('heartbeat monitor', {
+      groupId: text,
+      botId: text,
+      name: text,
+      periodSeconds: number,
+      graceSeconds: number,
+      secretHash: text,
+      state: oneOf('waiting', 'called', 'paused', 'deleted'),
+      lastCallTime: number,
+      expectTime: number,
+      excuses: number,
+      outages: number,
+      cause: oneOf('', 'missed', 'unsure', 'failed', 'unfinished'),
+      downTime: number,
+      upTime: number,
+      lastSeenTime: number,
+      report: oneOf('due', 'posted', 'refused'),
+      cron: since(2, text, ''),
+      timeZone: since(2, text, ''),
+      startTime: since(2, number, 0),
+      exitCode: since(2, number, 0),
+      log: since(2, text, ''),
+    }),
   }),
   /** Written whenever a monitor gets a name, to guard the limits and keep names unique. */
   heartbeatHead: defineTable({
     key: keyIn.bots('hbh'),
-    record: defineRecord<object>('head of heartbeat monitors', 1, {}),
+    record: defineRecord<object>('head of heartbeat monitors', {}),
     backup: false,
   }),
 };

@@ -1,6 +1,6 @@
 import type { Time } from '../../../chat/context/types.js';
 import { keyIn } from '../../../chat/tables/partitions.js';
-import { defineRecord, kinds } from '../../../chat/tables/record.js';
+import { defineRecord, kinds, since } from '../../../chat/tables/record.js';
 import { defineTable } from '../../../chat/tables/table.js';
 
 const { text, number, listOf, oneOf } = kinds;
@@ -45,59 +45,45 @@ export type NoticeOutcomeRecord = {
 export const noticeTables = {
   notice: defineTable({
     key: keyIn.user<[subject: string]>('nt'),
-    record: defineRecord<NoticeRecord>(
-      'notice to a person',
-      2,
-      {
-        kind: text,
-        conversationId: text,
-        step: number,
-        seq: number,
-        time: number,
-        ids: listOf(text),
-        total: number,
-        dismissed: number,
-        push: number,
-        email: number,
-        pushTime: number,
-        emailTime: number,
-        schedule: text,
-        personId: text,
-        startTime: number,
-      },
-      {
-        schedule: { since: 2, before: '' },
-        personId: { since: 2, before: '' },
-        startTime: { since: 2, before: 0 },
-      },
-    ),
+    record: defineRecord<NoticeRecord>('notice to a person', {
+      kind: text,
+      conversationId: text,
+      step: number,
+      seq: number,
+      time: number,
+      ids: listOf(text),
+      total: number,
+      dismissed: number,
+      push: number,
+      email: number,
+      pushTime: number,
+      emailTime: number,
+      schedule: since(2, text, ''),
+      personId: since(2, text, ''),
+      startTime: since(2, number, 0),
+    }),
     export: false,
   }),
   /** Written whenever the list changes, for checks and for the event streams. */
   head: defineTable({
     key: keyIn.user('ntn'),
-    record: defineRecord<object>('head of notices', 1, {}),
+    record: defineRecord<object>('head of notices', {}),
     changeEvent: 'notices',
     export: false,
   }),
   /** The person may have notices to be sent by the method in the key. */
   pointer: defineTable({
     key: keyIn.service<[accountId: string, method: NoticeMethod]>('nt'),
-    record: defineRecord<object>('pointer to notices', 1, {}),
+    record: defineRecord<object>('pointer to notices', {}),
   }),
   outcome: defineTable({
     key: keyIn.service<[subject: string]>('nto'),
-    record: defineRecord<NoticeOutcomeRecord>(
-      'outcome of a notice',
-      2,
-      {
-        kind: text,
-        state: oneOf('sending', 'unreached', 'reached'),
-        time: number,
-        conversationId: text,
-        seqs: listOf(number),
-      },
-      { conversationId: { since: 2, before: '' }, seqs: { since: 2, before: [] } },
-    ),
+    record: defineRecord<NoticeOutcomeRecord>('outcome of a notice', {
+      kind: text,
+      state: oneOf('sending', 'unreached', 'reached'),
+      time: number,
+      conversationId: since(2, text, ''),
+      seqs: since(2, listOf(number), []),
+    }),
   }),
 };

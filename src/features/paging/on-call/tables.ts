@@ -17,18 +17,18 @@ export const onCallTables = {
   /** Written with every change of a schedule, for the event streams. */
   head: defineTable({
     key: keyIn.service('ocn'),
-    record: defineRecord<object>('head of schedules', 1, {}),
+    record: defineRecord<object>('head of schedules', {}),
     changeEvent: { list: 'schedules', everybody: true, concerns: ({ guest }) => !guest },
   }),
   /** A notice that must be withdrawn later. `eventId` is empty until the person has it. */
   openNotice: defineTable({
     key: keyIn.service<[name: string, kind: NoticeKind, accountId: string, personId: string]>('ocw'),
-    record: defineRecord<{ readonly eventId: string }>('notice about a schedule', 1, { eventId: text }),
+    record: defineRecord<{ readonly eventId: string }>('notice about a schedule', { eventId: text }),
   }),
   /** Committed with a change of shifts, and deleted once its people have their notices. */
   untoldChange: defineTable({
     key: keyIn.service<[name: string, eventId: string]>('ocu'),
-    record: defineRecord<UntoldChange>('change of shifts', 1, {
+    record: defineRecord<UntoldChange>('change of shifts', {
       accountIds: listOf(text),
       startTimes: listOf(number),
     }),
@@ -36,13 +36,13 @@ export const onCallTables = {
   /** The roster that was last seen, which the history gets when an account or a team changes. Null if it didn't fit. */
   seenRoster: defineTable({
     key: keyIn.service<[name: string]>('ocs'),
-    record: defineRecord<{ readonly roster: Roster | null }>('roster of a schedule', 1, {
+    record: defineRecord<{ readonly roster: Roster | null }>('roster of a schedule', {
       roster: maybe(isRoster),
     }),
   }),
   shiftReminder: defineTable({
     key: keyIn.user('ocr'),
-    record: defineRecord<{ readonly leadMinutes: number }>('shift reminder', 1, { leadMinutes: number }),
+    record: defineRecord<{ readonly leadMinutes: number }>('shift reminder', { leadMinutes: number }),
     accountExport: {
       position: 230,
       lines: ({ record }) => [{ type: 'shift_reminder', lead_minutes: record.leadMinutes }],
@@ -51,7 +51,7 @@ export const onCallTables = {
   /** `schedule` is empty for the person's own shifts. Only the hash of the URL's secret is stored. */
   feed: defineTable({
     key: keyIn.user<[schedule: string]>('ocf'),
-    record: defineRecord<{ readonly hash: string; readonly createTime: Time }>('calendar feed', 1, {
+    record: defineRecord<{ readonly hash: string; readonly createTime: Time }>('calendar feed', {
       hash: text,
       createTime: number,
     }),

@@ -7,7 +7,7 @@ const { text, flag, listOf } = kinds;
 /** Who is warned that a step reaches nobody, or misses somebody. `isTold`: all of them have their notice. */
 export type EmptyStepRecord = { readonly accountIds: readonly string[]; readonly isTold: boolean };
 
-const warning = defineRecord<EmptyStepRecord>('warning about a step', 1, {
+const warning = defineRecord<EmptyStepRecord>('warning about a step', {
   accountIds: listOf(text),
   isTold: flag,
 });

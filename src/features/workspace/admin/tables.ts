@@ -1,6 +1,6 @@
 import type { Time } from '../../../chat/context/types.js';
 import { keyIn } from '../../../chat/tables/partitions.js';
-import { defineRecord, kinds } from '../../../chat/tables/record.js';
+import { defineRecord, kinds, optionalSince, since } from '../../../chat/tables/record.js';
 import { isAdmission } from '../../../chat/tables/service-tables.js';
 import type { Admission } from '../../../chat/tables/service-tables.js';
 import { defineTable } from '../../../chat/tables/table.js';
@@ -16,9 +16,9 @@ export type SetupRecord = {
   readonly name: string;
   readonly defaultLayout: Layout;
   readonly defaultGroups: readonly Admission[];
-  /** The progress of the guided setup. Only a new workspace starts with it, and finishing removes it. Since schema 7. */
+  /** The progress of the guided setup. Only a new workspace starts with it, and finishing removes it. */
   readonly completedSteps?: readonly SetupStep[] | undefined;
-  /** People can set up encryption and create encrypted conversations. Since schema 7. */
+  /** People can set up encryption and create encrypted conversations. */
   readonly allowsEncryption?: true | undefined;
 };
 
@@ -56,9 +56,9 @@ export type OrderRecord = {
   readonly invitation: string;
   /** Removes the account's second factors. */
   readonly resetFactors: boolean;
-  /** Groups that the account joins. Since schema 6. */
+  /** Groups that the account joins. */
   readonly groups?: readonly Admission[] | undefined;
-  /** For a new account. Needs `groups`. Since schema 8. */
+  /** For a new account. Needs `groups`. */
   readonly displayName?: string | undefined;
 };
 
@@ -71,51 +71,40 @@ export type BackupRecord = {
 export const adminTables = {
   order: defineTable({
     key: keyIn.service<[folded: string]>('o'),
-    record: defineRecord<OrderRecord>(
-      'order',
-      4,
-      {
-        kind: oneOf('create', 'change', 'delete', 'release'),
-        accountId: text,
-        username: text,
-        createTime: number,
-        passwordHash: text,
-        state: oneOf('', 'active', 'disabled'),
-        role: oneOf('', 'member', 'guest'),
-        silenced: maybe(flag),
-        endSessions: flag,
-        keepName: flag,
-        erase: flag,
-        invitation: text,
-        resetFactors: flag,
-        groups: listOf(isAdmission),
-        displayName: text,
-      },
-      {
-        resetFactors: { since: 2, before: false },
-        groups: { since: 3, before: undefined },
-        displayName: { since: 4, before: undefined },
-      },
-    ),
+    record: defineRecord<OrderRecord>('order', {
+      kind: oneOf('create', 'change', 'delete', 'release'),
+      accountId: text,
+      username: text,
+      createTime: number,
+      passwordHash: text,
+      state: oneOf('', 'active', 'disabled'),
+      role: oneOf('', 'member', 'guest'),
+      silenced: maybe(flag),
+      endSessions: flag,
+      keepName: flag,
+      erase: flag,
+      invitation: text,
+      resetFactors: since(2, flag, false),
+      groups: optionalSince(3, listOf(isAdmission)),
+      displayName: optionalSince(4, text),
+    }),
   }),
   lastBackup: defineTable({
     key: keyIn.service('b'),
-    record: defineRecord<BackupRecord>('last backup', 1, { time: number }),
+    record: defineRecord<BackupRecord>('last backup', { time: number }),
   }),
   setup: defineTable({
     key: keyIn.service('ps'),
-    record: defineRecord<SetupRecord>(
-      'setup of the service',
-      3,
-      {
-        name: text,
-        defaultLayout: oneOf(...layoutNames),
-        defaultGroups: listOf(isAdmission),
-        completedSteps: (value): value is SetupStep[] | undefined =>
+    record: defineRecord<SetupRecord>('setup of the service', {
+      name: text,
+      defaultLayout: oneOf(...layoutNames),
+      defaultGroups: listOf(isAdmission),
+      completedSteps: optionalSince(
+        2,
+        (value): value is SetupStep[] | undefined =>
           value === undefined || listOf(oneOf(...setupSteps))(value),
-        allowsEncryption: (value): value is true => value === true,
-      },
-      { completedSteps: { since: 2, before: undefined }, allowsEncryption: { since: 3, before: undefined } },
-    ),
+      ),
+      allowsEncryption: optionalSince(3, (value): value is true => value === true),
+    }),
   }),
 };

@@ -12,7 +12,7 @@ export const maintenanceTables = {
    */
   maintenance: defineTable({
     key: keyIn.store<[nodeId: string]>('maintenance'),
-    record: defineRecord<WindowRecord>('maintenance window', 1, {
+    record: defineRecord<WindowRecord>('maintenance window', {
       startTime: kinds.number,
       endTime: kinds.number,
     }),

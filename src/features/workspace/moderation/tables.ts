@@ -27,7 +27,7 @@ export type ServiceReportedRecord = {
 export const moderationTables = {
   report: defineTable({
     key: keyIn.service<[conversationId: string, seq: number]>('q'),
-    record: defineRecord<ServiceReportRecord>('report to administrators', 1, {
+    record: defineRecord<ServiceReportRecord>('report to administrators', {
       reporterIds: listOf(text),
       reasons: listOf(text),
       times: listOf(number),
@@ -35,7 +35,7 @@ export const moderationTables = {
   }),
   list: defineTable({
     key: keyIn.service('qn'),
-    record: defineRecord<ServiceReportedRecord>('list of reports to administrators', 1, {
+    record: defineRecord<ServiceReportedRecord>('list of reports to administrators', {
       numbers: listOf(number),
       conversationIds: listOf(text),
       seqs: listOf(number),

@@ -21,7 +21,7 @@ type OutageVote = { readonly sources: readonly string[]; readonly time: Time };
 export const breakGlassTables = {
   grant: defineTable({
     key: keyIn.service<[accountId: string]>('bg'),
-    record: defineRecord<BreakGlassGrant>('break-glass grant', 1, {
+    record: defineRecord<BreakGlassGrant>('break-glass grant', {
       withdrawn: flag,
       testedPasskey: text,
       sessionIds: listOf(text),
@@ -33,11 +33,11 @@ export const breakGlassTables = {
   }),
   refusal: defineTable({
     key: keyIn.service<[accountId: string, source: string]>('bgr'),
-    record: defineRecord<{ readonly source: string }>('refusal by a provider', 1, { source: text }),
+    record: defineRecord<{ readonly source: string }>('refusal by a provider', { source: text }),
   }),
   vote: defineTable({
     key: keyIn.service<[nodeId: string]>('bgv'),
-    record: defineRecord<OutageVote>('outage vote', 1, { sources: listOf(text), time: number }),
+    record: defineRecord<OutageVote>('outage vote', { sources: listOf(text), time: number }),
     backup: false,
   }),
 };

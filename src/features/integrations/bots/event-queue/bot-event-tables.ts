@@ -66,12 +66,12 @@ export const botEventTables = {
   /** The token has a cursor for each conversation that is older than its first connection. */
   queue: defineTable({
     key: keyIn.user<[sessionId: string]>('bq'),
-    record: defineRecord<object>('event queue', 1, {}),
+    record: defineRecord<object>('event queue', {}),
     backup: false,
   }),
   event: defineTable({
     key: keyIn.user<[sessionId: string, id: string]>('bqe'),
-    record: defineRecord<QueuedEventRecord>('queued event', 1, {
+    record: defineRecord<QueuedEventRecord>('queued event', {
       ...eventFields,
       attempt: number,
       sendTime: number,
@@ -85,12 +85,12 @@ export const botEventTables = {
     key: keyIn.user<[sessionId: string, conversationId: string, since: number, seq: number, id: string]>(
       'bqk',
     ),
-    record: defineRecord<BotEventRecord>('seen change', 1, eventFields),
+    record: defineRecord<BotEventRecord>('seen change', eventFields),
     backup: false,
   }),
   cursor: defineTable({
     key: keyIn.user<[sessionId: string, conversationId: string]>('bqc'),
-    record: defineRecord<EventCursorRecord>('event cursor', 1, {
+    record: defineRecord<EventCursorRecord>('event cursor', {
       seq: number,
       change: number,
       since: number,

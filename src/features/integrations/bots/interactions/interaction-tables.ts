@@ -24,12 +24,12 @@ function isCommand(value: unknown): value is CommandInput {
 }
 
 /** Written for the event streams. */
-const interactionHead = defineRecord<object>('head of interactions', 1, {});
+const interactionHead = defineRecord<object>('head of interactions', {});
 
 export const interactionTables = {
   press: defineTable({
     key: keyIn.user<[id: string]>('ip'),
-    record: defineRecord<PressRecord>('press of a button', 1, {
+    record: defineRecord<PressRecord>('press of a button', {
       id: text,
       conversationId: text,
       seq: number,
@@ -49,7 +49,7 @@ export const interactionTables = {
   }),
   ephemeral: defineTable({
     key: keyIn.user<[id: string]>('ie'),
-    record: defineRecord<EphemeralRecord>('ephemeral reply', 1, {
+    record: defineRecord<EphemeralRecord>('ephemeral reply', {
       id: text,
       conversationId: text,
       threadSeq: number,
@@ -65,7 +65,7 @@ export const interactionTables = {
   /** Keeps a retry from bringing back a confirmed press or a dismissed reply. */
   tombstone: defineTable({
     key: keyIn.user<[id: string]>('it'),
-    record: defineRecord<Expiring>('tombstone of an interaction', 1, { expireTime: number }),
+    record: defineRecord<Expiring>('tombstone of an interaction', { expireTime: number }),
     backup: false,
   }),
   pressHead: defineTable({
@@ -83,12 +83,12 @@ export const interactionTables = {
   /** Some of the account's rows have expired by this time, which is a full hour. */
   timer: defineTable({
     key: keyIn.service<[time: number, accountId: string]>('ix'),
-    record: defineRecord<object>('timer of interactions', 1, {}),
+    record: defineRecord<object>('timer of interactions', {}),
     backup: false,
   }),
   commands: defineTable({
     key: keyIn.user('ic'),
-    record: defineRecord<CommandsRecord>('commands of a bot', 1, {
+    record: defineRecord<CommandsRecord>('commands of a bot', {
       commands: listOf(isCommand),
       sharedCommands: listOf(isCommand),
     }),

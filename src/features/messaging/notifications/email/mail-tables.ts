@@ -1,13 +1,10 @@
 import type { Time } from '../../../../chat/context/types.js';
 import { keyIn } from '../../../../chat/tables/partitions.js';
-import { defineRecord, kinds } from '../../../../chat/tables/record.js';
+import { defineRecord, kinds, optionalSince } from '../../../../chat/tables/record.js';
 import { defineTable } from '../../../../chat/tables/table.js';
 import type { MailServer } from '../../../../model/content/mail-server.js';
 
 const { text, number, flag, oneOf } = kinds;
-
-/** A field that only a mail server with OAuth2 has. */
-const withOAuth2 = { since: 2, before: undefined };
 
 export type MailSecretRecord = {
   /** What `loginOf` returned for the server that the secrets were entered for. */
@@ -38,7 +35,7 @@ export type MailBoxRecord = {
   readonly failures: number;
   /** No attempt before this time. */
   readonly retryTime: Time;
-  /** It was confirmed in a session that a stranger may have found open, so it gets no reset links. Since schema 7. */
+  /** It was confirmed in a session that a stranger may have found open, so it gets no reset links. */
   readonly isUnproven?: boolean | undefined;
 };
 
@@ -60,23 +57,18 @@ export type MailCodeRecord = {
 export const mailTables = {
   box: defineTable({
     key: keyIn.push<[accountId: string]>('m'),
-    record: defineRecord<MailBoxRecord>(
-      'mail address',
-      2,
-      {
-        address: text,
-        withText: flag,
-        language: oneOf('en', 'de'),
-        secret: text,
-        isThere: flag,
-        awayTime: number,
-        toldTime: number,
-        failures: number,
-        retryTime: number,
-        isUnproven: flag,
-      },
-      { isUnproven: { since: 2, before: undefined } },
-    ),
+    record: defineRecord<MailBoxRecord>('mail address', {
+      address: text,
+      withText: flag,
+      language: oneOf('en', 'de'),
+      secret: text,
+      isThere: flag,
+      awayTime: number,
+      toldTime: number,
+      failures: number,
+      retryTime: number,
+      isUnproven: optionalSince(2, flag),
+    }),
     accountExport: {
       position: 20,
       lines: ({ record: { address } }) => (address === '' ? [] : [{ type: 'mail', address }]),
@@ -84,7 +76,7 @@ export const mailTables = {
   }),
   code: defineTable({
     key: keyIn.push<[accountId: string]>('c'),
-    record: defineRecord<MailCodeRecord>('code for a mail address', 1, {
+    record: defineRecord<MailCodeRecord>('code for a mail address', {
       address: text,
       withText: flag,
       language: oneOf('en', 'de'),
@@ -97,31 +89,25 @@ export const mailTables = {
   }),
   server: defineTable({
     key: keyIn.service('ms'),
-    record: defineRecord<MailServer>(
-      'mail server',
-      2,
-      {
-        host: text,
-        port: number,
-        tls: oneOf('starttls', 'tls', 'none'),
-        user: text,
-        from: text,
-        page: text,
-        tokenUrl: text,
-        clientId: text,
-        scope: text,
-      },
-      { tokenUrl: withOAuth2, clientId: withOAuth2, scope: withOAuth2 },
-    ),
+    record: defineRecord<MailServer>('mail server', {
+      host: text,
+      port: number,
+      tls: oneOf('starttls', 'tls', 'none'),
+      user: text,
+      from: text,
+      page: text,
+      tokenUrl: optionalSince(2, text),
+      clientId: optionalSince(2, text),
+      scope: optionalSince(2, text),
+    }),
   }),
   serverPassword: defineTable({
     key: keyIn.service('msp'),
-    record: defineRecord<MailSecretRecord>(
-      'password of the mail server',
-      2,
-      { login: text, password: text, refreshToken: text },
-      { refreshToken: withOAuth2 },
-    ),
+    record: defineRecord<MailSecretRecord>('password of the mail server', {
+      login: text,
+      password: text,
+      refreshToken: optionalSince(2, text),
+    }),
     // It often opens the sender's mailbox, which keeps copies of reset links.
     backup: false,
   }),

@@ -21,7 +21,7 @@ export const outboxTables = {
   /** Both parts are hashes, so a row names nobody. */
   delivery: defineTable({
     key: keyIn.push<[notification: string, destination: string]>('o'),
-    record: defineRecord<DeliveryRecord>('delivery', 1, {
+    record: defineRecord<DeliveryRecord>('delivery', {
       result: oneOf('accepted', 'refused', 'failed', 'givenUp'),
       time: number,
       failures: number,

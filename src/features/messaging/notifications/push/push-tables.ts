@@ -31,14 +31,14 @@ export type PushPositionRecord = {
 export const pushTables = {
   keys: defineTable({
     key: keyIn.push('k'),
-    record: defineRecord<PushKeyPair>('key pair for push services', 1, {
+    record: defineRecord<PushKeyPair>('key pair for push services', {
       publicKey: bytes,
       privateKey: bytes,
     }),
   }),
   subscription: defineTable({
     key: keyIn.push<[accountId: string, sessionId: string]>('s'),
-    record: defineRecord<PushSubscriptionRecord>('push subscription', 1, {
+    record: defineRecord<PushSubscriptionRecord>('push subscription', {
       endpoint: text,
       key: bytes,
       secret: bytes,
@@ -49,14 +49,14 @@ export const pushTables = {
   /** The session that uses an endpoint. `hash`: of the endpoint. */
   endpoint: defineTable({
     key: keyIn.push<[hash: string]>('e'),
-    record: defineRecord<Device>('push endpoint', 1, { accountId: text, sessionId: text }),
+    record: defineRecord<Device>('push endpoint', { accountId: text, sessionId: text }),
   }),
   alert: defineTable({
     key: keyIn.push<[accountId: string, sessionId: string, conversationId: string]>('a'),
-    record: defineRecord<AlertRecord>('alert', 1, { seq: number, editTime: number, waiting: number }),
+    record: defineRecord<AlertRecord>('alert', { seq: number, editTime: number, waiting: number }),
   }),
   position: defineTable({
     key: keyIn.store('push'),
-    record: defineRecord<PushPositionRecord>('position of push', 1, { revision: number, node: text }),
+    record: defineRecord<PushPositionRecord>('position of push', { revision: number, node: text }),
   }),
 };

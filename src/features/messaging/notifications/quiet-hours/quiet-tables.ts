@@ -1,6 +1,6 @@
 import type { Time } from '../../../../chat/context/types.js';
 import { keyIn } from '../../../../chat/tables/partitions.js';
-import { defineRecord, kinds } from '../../../../chat/tables/record.js';
+import { defineRecord, kinds, optionalSince } from '../../../../chat/tables/record.js';
 import { defineTable } from '../../../../chat/tables/table.js';
 
 const { text, number, flag, listOf } = kinds;
@@ -37,26 +37,21 @@ const hours = listOf(listOf(number));
 export const quietTables = {
   quiet: defineTable({
     key: keyIn.user('q'),
-    record: defineRecord<QuietRecord>(
-      'record of quiet hours',
-      3,
-      {
-        timeZone: text,
-        hours,
-        askedFrom: number,
-        askedUntil: number,
-        endedFrom: number,
-        endedUntil: number,
-        people: listOf(text),
-        words: listOf(text),
-        mentions: flag,
-        conversationIds: listOf(text),
-        conversationHours: listOf(hours),
-        urgent: (value): value is boolean | undefined => value === undefined || flag(value),
-        escalations: (value): value is false => value === false,
-      },
-      { urgent: { since: 2, before: undefined }, escalations: { since: 3, before: undefined } },
-    ),
+    record: defineRecord<QuietRecord>('record of quiet hours', {
+      timeZone: text,
+      hours,
+      askedFrom: number,
+      askedUntil: number,
+      endedFrom: number,
+      endedUntil: number,
+      people: listOf(text),
+      words: listOf(text),
+      mentions: flag,
+      conversationIds: listOf(text),
+      conversationHours: listOf(hours),
+      urgent: optionalSince(2, (value): value is boolean | undefined => value === undefined || flag(value)),
+      escalations: optionalSince(3, (value): value is false => value === false),
+    }),
     changeEvent: 'quietHours',
   }),
 };

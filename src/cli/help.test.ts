@@ -1,6 +1,5 @@
 import type { Command } from 'commander';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { sendArguments } from './arguments/send-arguments.js';
 import { statusMeanings } from './errors/cli-error.js';
 import { everydayCommands, helpTopics } from './help-topics.js';
 import { createProgram } from './program.js';
@@ -34,7 +33,7 @@ describe('topics', () => {
   });
 
   it('are not named like a command', () => {
-    const taken = program.commands.flatMap((command) => [command.name(), ...command.aliases()]);
+    const taken = program.commands.map((command) => command.name());
     expect(helpTopics.filter(({ name }) => taken.includes(name))).toEqual([]);
   });
 
@@ -63,11 +62,8 @@ describe('help', () => {
   it.each([
     ['help send', 'send'],
     ['help send bob', 'send'],
-    ['help sessions', 'sessions'],
     ['help channel create', 'channel create'],
-    ['help group create', 'channel create'],
-    ['group help create', 'channel create'],
-    ['help admin groups', 'admin channels'],
+    ['channel help create', 'channel create'],
     ['help admin drill send', 'admin drill send'],
   ])('%s explains %s', async (typed, path) => {
     expect(await printed(...typed.split(' '))).toMatch(new RegExp(`^Usage: holdfast ${path} \\[options]`));
@@ -84,35 +80,12 @@ describe('help', () => {
   });
 });
 
-describe('released names', () => {
-  /** The command that would run, with its arguments and options. */
-  async function parsed(typed: string): Promise<unknown> {
-    const whole = createProgram({ json: true });
-    let result: unknown;
-    for (const command of withDescendants(whole).filter(({ commands }) => commands.length === 0))
-      command.action(() => {
-        result = [command.parent?.name(), command.name(), command.processedArgs, command.opts()];
-      });
-    const words = typed.split(' ');
-    await whole.parseAsync(sendArguments(whole, words)?.words ?? words, { from: 'user' });
-    return result;
-  }
-
-  it.each([
-    'group create #ops ben --open',
-    'admin groups night',
-    'admin archive-group #ops --reopen',
-    'admin group-owner #ops ben',
-    'admin default-groups #ops #general',
-    'admin invite --group #ops #general',
-    'conversations --groups',
-    'mark-read --all --groups',
-    'read --unread --groups',
-    'watch --groups',
-    'send #ops --thread 2 --also-to-group try it with -h',
-  ])('%s still works', async (typed) => {
-    const result = await parsed(typed);
-    expect(result).toBeDefined();
-    expect(result).toEqual(await parsed(typed.replace('group', 'channel')));
+it('has one name for each command and option, and lists it', () => {
+  const others = withDescendants(program).flatMap((command) => {
+    const help = command.createHelp();
+    const listed = [...help.visibleCommands(command), ...help.visibleOptions(command)];
+    const hidden = [...command.commands, ...command.options].filter((one) => !listed.includes(one));
+    return [...command.aliases(), ...hidden.map((one) => one.name())];
   });
+  expect(others).toEqual(['__complete']);
 });

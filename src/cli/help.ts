@@ -1,5 +1,4 @@
-import { Help } from 'commander';
-import type { Command, HelpConfiguration } from 'commander';
+import type { Command, Help, HelpConfiguration } from 'commander';
 import { printable } from '../client/display-text/printable.js';
 import { nearest } from '../platform/text/nearest.js';
 import { programName } from '../platform/text/program-name.js';
@@ -11,11 +10,10 @@ import { examples } from './session/command.js';
 
 type Row = readonly [term: string, description: string];
 
-/** The help of every command. It shows no aliases, because those are the released names. */
+/** The help of every command. */
 export const commandHelp: HelpConfiguration = {
   showGlobalOptions: true,
   subcommandTerm: (command) => command.name(),
-  commandUsage: (command) => new Help().commandUsage(command).replace(/^([\w -]+)\|[\w-]+/, '$1'),
 };
 
 /** Adds `help`, and makes `--help` a short overview. Call this last, or later commands would inherit the overview. */

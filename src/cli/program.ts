@@ -62,7 +62,6 @@ import { addSupportBundleCommand } from './commands/servers/support-bundle.js';
 import { addUpgradeCommands } from './commands/servers/upgrade.js';
 import { plainUsage } from './errors/report-error.js';
 import { addHelp, commandHelp } from './help.js';
-import { addReleasedNames } from './released-names.js';
 
 function append(value: string, previous: readonly string[] | undefined): readonly string[] {
   return [...(previous ?? []), value];
@@ -166,7 +165,6 @@ export function createProgram(output: { readonly json: boolean }): Command {
   addRecoverCommand(program);
   addTransferCommands(program);
   addCompletionCommand(program);
-  addReleasedNames(program);
   addHelp(program);
   return program;
 }

@@ -27,7 +27,7 @@ it('an owner is offered the setup, finds the broken links, and puts an unused sc
   await page.goto(`${webAddress}/#/on-call`);
   await offer.waitFor();
 
-  await shell.run(['group', 'create', 'Ops', '--handle', 'ops']);
+  await shell.run(['channel', 'create', 'Ops', '--handle', 'ops']);
   await shell.run(['integration', 'create', '#ops', 'grafana']);
   await shell.run(['oncall', 'create', 'primary', 'ann', '--start', '2024-01-01T09:00']);
   await main.getByRole('link', named('onCall.parts.escalation')).click();
@@ -59,7 +59,7 @@ it('a member creates a shared policy, and chooses it for a channel', async () =>
   await ann.signUp(webAddress, 'ann');
   const shell = new CommandLine(home, address);
   await shell.run(['login', 'ann'], password);
-  await shell.run(['group', 'create', 'Ops', '--handle', 'ops']);
+  await shell.run(['channel', 'create', 'Ops', '--handle', 'ops']);
   await shell.run(['integration', 'create', '#ops', 'grafana']);
   await shell.run(['escalation', '#ops', '--step', '0m ann']);
   for (const name of ['primary', 'spare'])

@@ -91,8 +91,8 @@ it('an owner follows the guided setup and invites somebody, who lands in its fir
   expect(await resume.count()).toBe(0);
   expect(await admin('service')).toContain('layout is standard');
   const handle = t('admin.setup.general').toLowerCase();
-  expect(await admin('default-groups')).toContain(`#${handle}`);
-  expect(await admin('default-groups', handle, `#${handle}`)).toContain(`#${handle}`);
+  expect(await admin('default-channels')).toContain(`#${handle}`);
+  expect(await admin('default-channels', handle, `#${handle}`)).toContain(`#${handle}`);
 
   const invite = page.getByRole('button', named('sidebar.invite'));
   await invite.press('Enter');
@@ -138,7 +138,7 @@ it('an owner follows the guided setup and invites somebody, who lands in its fir
     .getByRole('button', named('common.save'))
     .click();
   await page.getByText(t('admin.setup.saved')).waitFor();
-  expect(await admin('default-groups')).not.toContain(`#${handle}`);
+  expect(await admin('default-channels')).not.toContain(`#${handle}`);
 });
 
 it('after an import, the owner joins the default channel and invites everybody', async () => {
@@ -183,5 +183,5 @@ it('after an import, the owner joins the default channel and invites everybody',
   await press('settings.skip');
   await press('setup.finish.button');
   await page.getByRole('textbox', { name: t('conversation.messageTo', { name: '' }).trim() }).waitFor();
-  expect(await admin('default-groups')).toContain('#general');
+  expect(await admin('default-channels')).toContain('#general');
 });

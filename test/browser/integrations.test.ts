@@ -31,7 +31,7 @@ it('an owner connects a tool, previews and saves a rule, replaces the URL and de
   await page.getByText(t('integrations.ownersOnly')).waitFor();
   const shell = new CommandLine(await temporaryFolder(), address);
   await shell.run(['login', 'ann'], password);
-  await shell.run(['group', 'create', 'Ops']);
+  await shell.run(['channel', 'create', 'Ops']);
 
   const dialog = page.getByRole('dialog');
   const shownUrl = async () =>

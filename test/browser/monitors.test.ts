@@ -15,7 +15,7 @@ it('an owner creates a heartbeat, sees its first call, covers it with a window, 
   await ann.signUp(webAddress, 'ann');
   const shell = new CommandLine(await temporaryFolder(), address);
   await shell.run(['login', 'ann'], password);
-  await shell.run(['group', 'create', 'Ops']);
+  await shell.run(['channel', 'create', 'Ops']);
   const { page } = ann;
   await page.getByRole('link', { name: /Ops/ }).first().waitFor();
   await page.goto(`${webAddress}/#/on-call/monitors`);

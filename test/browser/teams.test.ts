@@ -39,7 +39,7 @@ it('an owner creates a team, mentions it, adds it to a group and deletes it', as
   expect((await shell.run(['team', 'show', '@oncall', '--config', config])).out).toBe('@oncall: ann\n');
 
   for (const name of ['cat', 'ben']) await shell.run(['account', 'create', name], password);
-  await shell.run(['group', 'create', 'Ops', '@oncall']);
+  await shell.run(['channel', 'create', 'Ops', '@oncall']);
   await shell.run(['team', 'add', 'oncall', 'ben', 'cat', '--config', config]);
   expect((await shell.run(['send', '#"Ops"', 'Pump 3 is down, @oncall'])).err).toContain(
     "aren't in this channel: cat.",
@@ -56,7 +56,7 @@ it('an owner creates a team, mentions it, adds it to a group and deletes it', as
   expect(await violations(ann)).toEqual([]);
   await add.click();
   await add.waitFor({ state: 'detached' });
-  expect((await shell.run(['group', 'members', '#"Ops"'])).out).toContain('cat');
+  expect((await shell.run(['channel', 'members', '#"Ops"'])).out).toContain('cat');
 
   await page.goto(administration);
   await teams.getByRole('button', named('teams.delete', { name: 'oncall' })).click();

@@ -5,7 +5,7 @@ import { objects, startPeople } from '../testkit/cli/cli-people.js';
 it('shows and presses buttons, and dismisses ephemeral replies', async () => {
   const { ana } = (await startPeople('ana')).people;
   const json = async (...words: string[]) => objects((await ana.run(['--json', ...words])).out);
-  const [group] = await json('group', 'create', 'Ops', '--handle', 'ops');
+  const [group] = await json('channel', 'create', 'Ops', '--handle', 'ops');
   const [made] = await json('bot', 'create', '#ops', 'deploy', '--scope', 'write');
   const bot = ana.client.as(String(made?.token));
   const interactions = InteractionClient.of(bot);

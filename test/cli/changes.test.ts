@@ -68,8 +68,8 @@ it('two people edit, answer, react, pin and forward, from the shell', async () =
   expect(objects(own.out)).toMatchObject([{ people: [], count: 0, withheld: true }]);
   expect(await ben.run(['account', 'privacy', '--show', 'everything'])).toMatchObject({ status: 2 });
 
-  await ana.run(['group', 'create', '#ops', 'ben']);
-  const required = await ana.run(['group', 'set', '#ops', '--read-receipts', 'required']);
+  await ana.run(['channel', 'create', '#ops', 'ben']);
+  const required = await ana.run(['channel', 'set', '#ops', '--read-receipts', 'required']);
   expect(required.out).toMatch(/read receipts +required for all members/);
   await ana.run(['send', '#ops', 'News']);
   expect((await ben.run(['read', '#ops'])).err).toContain('can see who has read each message');
@@ -79,10 +79,10 @@ it('two people edit, answer, react, pin and forward, from the shell', async () =
     err: expect.stringContaining('(NOT_THE_AUTHOR)') as string,
   });
   expect(await ben.run(['react', 'ana', '1', 'ok'])).toMatchObject({ status: 1 });
-  for (const option of ['2', '10']) await ben.run(['react', 'ana', '3', option]);
-  expect((await ana.run(['react', 'ben', '3'])).out.trim().split('\n').sort()).toEqual([
-    '2️⃣  ben',
-    '🔟  ben',
-  ]);
+  // Only `poll vote` takes the number of an option.
+  expect(await ben.run(['react', 'ana', '3', '2'])).toMatchObject({
+    status: 1,
+    err: expect.stringContaining('(EMOJI_INVALID)') as string,
+  });
   for (const running of [plain, changes, json]) await running.kill();
 });

@@ -276,7 +276,7 @@ describe('what is asked of a person', () => {
     ]);
     await rm(join(home, 'sessions'), { recursive: true });
     expect((await shell.run(['login', 'ann'], password)).status).toBe(0);
-    expect((await shell.run(['sessions'])).out).toMatch(/^[^\n]+this device[^\n]+\n$/);
+    expect((await shell.run(['devices'])).out).toMatch(/^[^\n]+this device[^\n]+\n$/);
   });
 
   it('tells names that mean something to the language from those of people', async () => {
@@ -333,7 +333,7 @@ describe('mistakes', () => {
       [2, 'whole number, 1 or higher', ['--as', 'ann', 'read', 'ben', '--limit', '0']],
       [2, 'is not a valid server address', ['--server', 'localhost:99999', 'status']],
       [3, "is the web app's port", ['--server', server.webAddress, '--as', 'ann', 'status']],
-      [1, 'holdfast devices', ['--as', 'ann', 'sessions', '--revoke', 'x']],
+      [1, 'holdfast devices', ['--as', 'ann', 'devices', '--revoke', 'x']],
       [1, 'conversations --json', ['--as', 'ann', 'read', 'id:x']],
       [2, "can't be used with a username or channel", ['--as', 'ann', 'read', 'ben', '--unread']],
       [2, 'specify a conversation', ['--as', 'ann', 'read']],

@@ -12,7 +12,7 @@ it('several people talk in a group, from the shell', async () => {
   const { people, shell } = await startPeople('ben', 'cleo', 'dan', 'ana');
   const { ana, ben, cleo, dan } = people;
   const created = await ana.run([
-    'group',
+    'channel',
     'create',
     'Night shift',
     '@ben,',
@@ -35,9 +35,15 @@ it('several people talk in a group, from the shell', async () => {
       '@dna did not notify anyone, because no member has that username.\n',
   });
   await dan.say('ben', 'what is up?');
-  expect((await ana.run(['group', 'add', '#ops', 'dan'])).out).toBe('Added dan. #ops has 4 members.\n');
+  expect((await ana.run(['channel', 'add', '#ops', 'dan'])).out).toBe('Added dan. #ops has 4 members.\n');
   // More names than one call takes.
-  const again = await ana.run(['group', 'add', '#ops', ...Array<string>(101).fill('Dan'), '--with-history']);
+  const again = await ana.run([
+    'channel',
+    'add',
+    '#ops',
+    ...Array<string>(101).fill('Dan'),
+    '--with-history',
+  ]);
   expect(again.out).toBe('Added nobody. #ops has 4 members.\n');
   expect(again.err).toMatch(/^Already in the channel: Dan.* remove them and add them again\.\n$/);
   await cleo.run(['send', '#ops', 'welcome']);
@@ -65,13 +71,13 @@ it('several people talk in a group, from the shell', async () => {
     /^#ops is muted until \d{4}-\d\d-\d\d \d\d:\d\d\.\n$/,
   );
   expect((await dan.run(['conversations'])).out).toMatch(/^'#ops' +\(muted\) +cleo: welcome$/m);
-  const [muted] = objects((await dan.run(['--json', 'conversations', '--groups'])).out);
+  const [muted] = objects((await dan.run(['--json', 'conversations', '--channels'])).out);
   expect(muted).toMatchObject({ handle: 'ops', notifications: { level: 'none' } });
   expect((await dan.run(['unmute', '#ops'])).out).toBe('#ops is no longer muted.\n');
   expect((await dan.run(['conversations'])).out).not.toContain('muted');
   expect(await dan.run(['mute', '#ops', '--for', 'ever'])).toMatchObject({ status: 2 });
 
-  await ana.run(['group', 'remove', '#ops', 'ben']);
+  await ana.run(['channel', 'remove', '#ops', 'ben']);
   await watching.shows('you are no longer in #ops');
   const refused = await ben.run(['read', '#ops']);
   expect([refused.status, refused.err]).toEqual([1, expect.stringContaining('(GROUP_NOT_FOUND)')]);
@@ -103,14 +109,14 @@ it('programs are shown groups only if they ask for them', async () => {
   const titles = async (...args: string[]) =>
     objects((await bot.run(['--json', ...args])).out).map(({ kind, title, text }) => kind ?? title ?? text);
   expect(await titles('conversations')).toEqual(['direct']);
-  expect(await titles('conversations', '--groups')).toEqual(['group', 'direct']);
+  expect(await titles('conversations', '--channels')).toEqual(['group', 'direct']);
   expect(await titles('read', '--unread', '--peek')).toEqual(['hi']);
-  expect(await titles('read', '--unread', '--peek', '--groups')).toEqual(['hi', '@bot']);
+  expect(await titles('read', '--unread', '--peek', '--channels')).toEqual(['hi', '@bot']);
 
   const command = 'echo "$HOLDFAST_GROUP $HOLDFAST_MENTIONED $(cat)"';
   const watch = (...options: string[]) =>
     shell.spawn(process.execPath, [program, '--as', 'bot', 'watch', ...options, '--exec', command]);
-  const [plain, grouped] = [watch(), watch('--groups')];
+  const [plain, grouped] = [watch(), watch('--channels')];
   await eventually('they watch', () => [plain, grouped].every(({ err }) => err.includes('Watching')));
   await send('@bot again');
   await ann.client.groups.update({ conversationId: id, topic: 'is nothing to answer' });
@@ -144,12 +150,12 @@ itLong(
     expect((await ben.run(['react', title, '2', '👍'])).status).toBe(0);
     expect((await ben.run(['read', title])).out).toContain('ana: ok');
     expect((await ben.run(['forward', title, '2', title])).status).toBe(0);
-    for (const list of [['conversations'], ['group', 'list'], ['group', 'show', title]]) {
+    for (const list of [['conversations'], ['channel', 'list'], ['channel', 'show', title]]) {
       const { out } = await ana.run(list);
       const [, name = ''] = /^(?:name +)?('.*')(?:  |$)/m.exec(out) ?? [];
       const pasted = shell.spawn('/bin/sh', [
         '-c',
-        `exec "$0" "$1" --as ana group show ${name}`,
+        `exec "$0" "$1" --as ana channel show ${name}`,
         process.execPath,
         program,
       ]);
@@ -190,12 +196,12 @@ itLong('asks before many people are notified, or a group is deleted', async () =
   expect((await ana.run(['send', '--yes', '#ops', '@channel'])).err).not.toContain('did not notify');
   expect((await ana.run(['send', '#ops', '@everyone is a member'])).status).toBe(0);
   const question = '#ops has 11 members. Delete the channel and all its messages for everyone? [y/N]';
-  expect(await answer(['group', 'delete', '#ops'], question, '\r')).toEqual([
+  expect(await answer(['channel', 'delete', '#ops'], question, '\r')).toEqual([
     1,
     'holdfast: Canceled. Nothing was changed.',
   ]);
-  expect((await answer(['group', 'delete', '#ops'], question, '\u0003'))[0]).toBe(130);
-  expect((await ana.run(['group', 'delete', '#ops', '--yes'])).out).toBe('Deleted #ops.\n');
+  expect((await answer(['channel', 'delete', '#ops'], question, '\u0003'))[0]).toBe(130);
+  expect((await ana.run(['channel', 'delete', '#ops', '--yes'])).out).toBe('Deleted #ops.\n');
 });
 
 itLong('what is mistyped or missing gets an answer that helps', async () => {
@@ -206,19 +212,19 @@ itLong('what is mistyped or missing gets an answer that helps', async () => {
   const cases: [string[], string][] = [
     // A shell has taken the rest for a comment.
     [['send'], "Put channel names in quotes: '#ops'"],
-    [['group', 'members'], "Put channel names in quotes: '#ops'"],
+    [['channel', 'members'], "Put channel names in quotes: '#ops'"],
     [['read'], "Put channel names in quotes: '#ops'"],
     [['read', '#osp'], "Did you mean '#ops'?"],
     [['send', '#Family', 'private'], `Did you mean '#"Family"'?`],
     [['send', 'Family', 'private'], `Did you mean '#"Family"'?`],
-    [['group', 'create', 'Night', 'shift'], 'If its title has spaces, put it in quotes.'],
-    [['group', 'create', 'Ops', '--open'], 'Add --handle NAME'],
-    [['group', 'members', 'id:nothing'], 'CONVERSATION_NOT_FOUND'],
-    [['group', 'add', '#ops', 'ana', 'bne'], 'Did you mean ben?'],
-    [['group', 'set', '#ops', '--topics'], 'Did you mean --titles required?'],
-    [['group', 'set', '#ops', '--description', 'Nights'], 'Did you mean --topic?'],
+    [['channel', 'create', 'Night', 'shift'], 'If its title has spaces, put it in quotes.'],
+    [['channel', 'create', 'Ops', '--open'], 'Add --handle NAME'],
+    [['channel', 'members', 'id:nothing'], 'CONVERSATION_NOT_FOUND'],
+    [['channel', 'add', '#ops', 'ana', 'bne'], 'Did you mean ben?'],
+    [['channel', 'set', '#ops', '--topics'], 'Did you mean --titles required?'],
+    [['channel', 'set', '#ops', '--description', 'Nights'], 'Did you mean --topic?'],
     [['waiting'], 'Did you mean outbox?'],
-    [['group', 'set', '#ops'], 'specify a setting to change'],
+    [['channel', 'set', '#ops'], 'specify a setting to change'],
   ];
   for (const [args, answer] of cases) {
     const { status, err, out } = await ana.run(args);
@@ -233,7 +239,7 @@ itLong('what is mistyped or missing gets an answer that helps', async () => {
   expect((await ana.run(['mute', 'ben'])).out).toBe(
     "ben is muted. To also hide ben's messages in channels: npx holdfast --as ana block ben\n",
   );
-  expect((await ben.run(['group', 'join', '#"Family"'])).err).toContain('Ask a member of "Family"');
+  expect((await ben.run(['channel', 'join', '#"Family"'])).err).toContain('Ask a member of "Family"');
   // Several people are logged in: it is said who sends.
   const sent = await shell.run(['send', '#ops', 'hi']);
   expect([sent.out, sent.err]).toEqual(['Sent message 2.\n', expect.stringContaining('Sending as ana.')]);
@@ -243,13 +249,13 @@ itLong('what is mistyped or missing gets an answer that helps', async () => {
   const refused = await ana.run(['send', '#"Family"', 'private']);
   expect(refused.err).toContain(`id:${family.id} (1 member, last: ana created the channel)`);
   expect(refused.err).toContain(`id:${other.id} (2 members, last: ben created the channel with ana)`);
-  const groups = (await ana.run(['group', 'list'])).out;
+  const groups = (await ana.run(['channel', 'list'])).out;
   expect(groups).toContain("'#ops'  (1 member, you are an owner)");
   expect(groups).toContain(`'#"Family"'  id:${other.id}  (2 members, you are a member)`);
-  expect((await ana.run(['group', 'list', 'fam'])).out).toMatch(/^'#"Family"' .*\n'#"Family"' .*\n$/);
-  expect((await ana.run(['group', 'list', 'o?s'])).out).toMatch(/^'#ops' .*\n$/);
+  expect((await ana.run(['channel', 'list', 'fam'])).out).toMatch(/^'#"Family"' .*\n'#"Family"' .*\n$/);
+  expect((await ana.run(['channel', 'list', 'o?s'])).out).toMatch(/^'#ops' .*\n$/);
   expect((await ana.run(['conversations'])).out).toContain(`'#"Family"'  id:${family.id} `);
-  const left = await ben.run(['group', 'leave', `id:${other.id}`]);
+  const left = await ben.run(['channel', 'leave', `id:${other.id}`]);
   expect(left.out).toBe('You left #"Family". ana is the new owner.\n');
 });
 
@@ -271,12 +277,12 @@ itLong('somebody is blocked, and what they wrote is reported to the moderators',
   expect((await ben.run(['report', '#ops', '2', 'He', 'insults.'])).out).toBe(
     'The moderators of #ops and the workspace admins can now see your report.\n',
   );
-  expect((await ben.run(['group', 'reports', '#ops'])).err).toContain('(MODERATORS_ONLY)');
-  const reports = await ann.run(['group', 'reports', '#ops']);
+  expect((await ben.run(['channel', 'reports', '#ops'])).err).toContain('(MODERATORS_ONLY)');
+  const reports = await ann.run(['channel', 'reports', '#ops']);
   expect(told(reports.out)).toBe('    2  cat: @ben fool\n       reported by ben: He insults.\n');
   expect(reports.err).toContain("npx holdfast --as ann channel dismiss '#ops' NUMBER\n");
-  await ann.run(['group', 'dismiss', '#ops', '2']);
-  expect((await ann.run(['group', 'reports', '#ops'])).err).toBe('There are no reported messages.\n');
+  await ann.run(['channel', 'dismiss', '#ops', '2']);
+  expect((await ann.run(['channel', 'reports', '#ops'])).err).toBe('There are no reported messages.\n');
 
   expect((await ben.run(['unblock', 'cat'])).out).toBe('Unblocked cat.\n');
   expect((await ben.run(['blocked'])).err).toBe("You haven't blocked anyone.\n");

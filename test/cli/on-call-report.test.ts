@@ -11,7 +11,7 @@ it('reports hours and pages as a table, as CSV and as JSON', async () => {
   expect((await ben.run(['account', 'profile', '--name', name])).status).toBe(0);
   backdateNextSchedule();
   await run('oncall create primary ann ben --every 1w --start 2024-01-01T00:00 --zone Europe/Berlin');
-  await run('group create Ops ben --handle ops');
+  await run('channel create Ops ben --handle ops');
   const report = 'oncall report primary --from 2024-03-18 --to 2024-03-31';
 
   const { out } = await run(report);

@@ -134,7 +134,7 @@ it('warns about EST, refuses 1M, and covers the days that are under way', async 
   const period = ['--from', `${day(-2)} 18:00`, '--until', `${day(2)} 9:00`];
   const begun = await people.ann.run(['oncall', 'override', 'primary', 'ben', ...period]);
   expect([begun.status, begun.err]).toEqual([0, expect.stringContaining('so it starts now')]);
-  await people.ann.run(['group', 'create', 'ops']);
+  await people.ann.run(['channel', 'create', 'ops']);
   const window = await people.ann.run(['maintenance', 'start', '#"ops"', ...period, '--json']);
   expect(objects(window.out)).toMatchObject([{ active: true }]);
   expect(objects(window.err)).toEqual([{ warning: expect.stringContaining('so it starts now') as string }]);

@@ -172,8 +172,8 @@ describe('a message that cannot be sent', () => {
 
   it('waits for the next login when the session is over', async () => {
     const { shell, ann, read, waiting } = await start();
-    const [session] = parse((await ann('--json', 'sessions')).out);
-    await ann('sessions', '--revoke', String(session?.id));
+    const [session] = parse((await ann('--json', 'devices')).out);
+    await ann('devices', '--revoke', String(session?.id));
     const { status, err } = await ann('send', 'ben', 'one');
     const again = "don't send it again. It will be sent when you sign in again.";
     expect([status, err]).toEqual([4, expect.stringMatching(`SESSION_ENDED.*${kept}, so ${again}`)]);

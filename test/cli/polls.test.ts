@@ -3,7 +3,7 @@ import { objects, startPeople } from '../testkit/cli/cli-people.js';
 
 it('creates a poll, votes, shows the results and closes it', async () => {
   const { ana, ben } = (await startPeople('ben', 'ana')).people;
-  await ana.run(['group', 'create', 'Ops', 'ben', '--handle', 'ops']);
+  await ana.run(['channel', 'create', 'Ops', 'ben', '--handle', 'ops']);
   const create = (...words: string[]) => ana.run(['--json', 'poll', 'create', '#ops', 'Lunch?', ...words]);
   for (const options of [['a'], ['a', ' '], ['a', 'b\nc']]) expect((await create(...options)).status).toBe(2);
   const [sent] = objects((await create('Pizza', 'Green curry', '--single')).out);

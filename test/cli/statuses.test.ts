@@ -34,7 +34,7 @@ describe('exit statuses', () => {
         ['send', 'ben', 'x', '--server', 'localhost:1'],
         { error: 'UNREACHABLE', kept: true, ...tried },
       ],
-      ['notLoggedIn', ['--as', 'an', 'sessions'], { error: 'NOT_LOGGED_IN', suggestions: ['ann'] }],
+      ['notLoggedIn', ['--as', 'an', 'devices'], { error: 'NOT_LOGGED_IN', suggestions: ['ann'] }],
     ];
     const provoked = new Set<keyof typeof exitStatus>();
     for (const [status, args, expected] of cases) {
@@ -84,7 +84,7 @@ describe('exit statuses', () => {
     // What is damaged on this machine.
     const path = join(home, 'servers', 'ann.json');
     await writeFile(path, '{');
-    const damaged = await ann.run(['--json', 'sessions']);
+    const damaged = await ann.run(['--json', 'devices']);
     expect([damaged.status, objects(damaged.err)]).toMatchObject([1, [{ error: 'STATE_UNUSABLE' }]]);
     expect(server.log).not.toContain('"level":50');
   });

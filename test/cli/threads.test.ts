@@ -6,7 +6,7 @@ const told = (out: string) => out.replace(/ {2}\d{4}-\d\d-\d\d \d\d:\d\d/g, '');
 
 it('people answer, read, follow and move in threads, from the shell', async () => {
   const { ann, ben } = (await startPeople('ben', 'ann')).people;
-  await ann.run(['group', 'create', '#ops', 'ben']);
+  await ann.run(['channel', 'create', '#ops', 'ben']);
   await ann.run(['send', '#ops', '--title', 'Pump 3', 'It has stopped.']);
   await ben.run(['send', '#ops', '--thread', '2', 'The fuse, @ann?']);
   await ben.run(['send', '#ops', 'No, the belt.']);
@@ -21,7 +21,7 @@ it('people answer, read, follow and move in threads, from the shell', async () =
   expect((await ann.run(['thread', 'list', '--unread'])).err).toBe('No thread has unread replies.\n');
 
   await ann.run(['thread', 'leave', '#ops', '2']);
-  const answer = await ben.run(['--json', 'send', '#ops', '--thread', '2', '--also-to-group', 'It runs.']);
+  const answer = await ben.run(['--json', 'send', '#ops', '--thread', '2', '--also-to-channel', 'It runs.']);
   expect(objects(answer.out)).toMatchObject([{ seq: 5, thread_seq: 2, also_to_group: true }]);
   expect((await ann.run(['thread', 'list'])).err).toBe("You aren't following any threads.\n");
   expect((await ann.run(['thread', 'title', '#ops', '5', 'Pump', '3', 'runs'])).out).toBe(
@@ -33,7 +33,7 @@ it('people answer, read, follow and move in threads, from the shell', async () =
   );
   expect((await ann.run(['thread', 'move', '#ops', '4'])).status).toBe(2);
   expect((await ben.run(['send', 'ann', '--thread', '1', 'hi'])).status).toBe(1);
-  expect((await ann.run(['group', 'set', '#ops', '--titles', 'required'])).out).toContain(
+  expect((await ann.run(['channel', 'set', '#ops', '--titles', 'required'])).out).toContain(
     'every new message starts a thread',
   );
 });

@@ -4,7 +4,7 @@ import { objects, startPeople } from '../testkit/cli/cli-people.js';
 
 it('prints a period with older roots, polls and acknowledgements, and marks nothing as read', async () => {
   const { ana, ben, cat } = (await startPeople('ben', 'cat', 'ana')).people;
-  await ana.run(['group', 'create', 'Ops', 'ben', 'cat', '--handle', 'ops']);
+  await ana.run(['channel', 'create', 'Ops', 'ben', 'cat', '--handle', 'ops']);
   const send = async (...words: string[]) =>
     objects((await ana.run(['--json', 'send', '#ops', ...words])).out)[0];
   await send('unrelated');

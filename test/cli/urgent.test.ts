@@ -49,7 +49,7 @@ it('sends, lists, acknowledges and cancels urgent messages', async () => {
 
 it("changes a part of a group's policy, and the choice for quiet hours", async () => {
   const { ana, ben } = (await startPeople('ben', 'ana')).people;
-  await ana.run(['group', 'create', 'Ops', 'ben', '--handle', 'ops']);
+  await ana.run(['channel', 'create', 'Ops', 'ben', '--handle', 'ops']);
   const policy = async (...words: string[]) => ana.run(['escalation', '#ops', ...words]);
   for (const step of ['ben', '5m', '5m +sms', '5m team:', '5m hook:a hook:b'])
     expect((await policy('--step', step)).status).toBe(2);
@@ -69,7 +69,7 @@ it("changes a part of a group's policy, and the choice for quiet hours", async (
 
 it('shares a policy that repeats and pages the next person', async () => {
   const { ana, ben } = (await startPeople('ben', 'ana')).people;
-  await ana.run(['group', 'create', 'Ops', 'ben', '--handle', 'ops']);
+  await ana.run(['channel', 'create', 'Ops', 'ben', '--handle', 'ops']);
   await ana.run(['oncall', 'create', 'primary', 'ana', 'ben', '--start', '2024-01-01T09:00']);
   const shared = async (...words: string[]) => ana.run(['oncall', 'policy', ...words]);
   const policy = async (...words: string[]) => ana.run(['escalation', '#ops', ...words]);

@@ -73,7 +73,7 @@ export async function startDnsSite() {
   const desk = async (commands: string) => site.shell(bed.client, commands);
   const [invitation = ''] = /\S+#\/signup\/\S+/.exec(founded) ?? [];
   await desk(`echo '${password}' | holdfast --server ${url} account create ann --invitation '${invitation}'`);
-  await desk("holdfast group create '#ops'");
+  await desk("holdfast channel create '#ops'");
   const webhook = (await desk("holdfast bot create '#ops' alerts")).trim();
   return { site, tree, authority, addHost, desk, webhook, nodes: [first, ...others] };
 }

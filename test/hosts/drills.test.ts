@@ -80,7 +80,7 @@ async function workingTeam(settings: object = {}) {
   await bed.client.writeFile('plan.bin', randomBytes(1_500_000));
   await desk(`
     echo '${password}' | holdfast --server ${url} login ann
-    holdfast group create '#ops'; holdfast group create '#talk'`);
+    holdfast channel create '#ops'; holdfast channel create '#talk'`);
   const send = async (words: string) =>
     (JSON.parse(await desk(`holdfast --json send '#ops' ${words}`)) as { seq: number }).seq;
   await desk(`holdfast pin '#ops' ${await send(`'${runbook}'`)}`);

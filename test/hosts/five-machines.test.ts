@@ -72,7 +72,7 @@ describeOnBed("five empty machines and the manual's commands", () => {
     await signUp(ann, founded, 'ann', 'owner');
     await site.shell(
       bed.client,
-      `echo '${password}' | holdfast --server ${url} login ann; holdfast group create '#ops'`,
+      `echo '${password}' | holdfast --server ${url} login ann; holdfast channel create '#ops'`,
     );
     const webhook = (await site.shell(bed.client, "holdfast bot create '#ops' alerts")).trim();
     expect(new URL(webhook).origin).toBe(url);

@@ -55,7 +55,7 @@ async function startService(origin: string, settings: object) {
   };
   const run = await shell();
   await run('account', 'create', 'ann');
-  await run('group', 'create', 'Ops', '--handle', 'ops');
+  await run('channel', 'create', 'Ops', '--handle', 'ops');
   const [webhook = ''] = /http\S+\/hooks\/[\w-]+/.exec(await run('bot', 'create', '#ops', 'alarm')) ?? [];
   /** The status; follows no redirect. */
   const request = async (url: string, body?: string, from = bed.client) => {

@@ -43,7 +43,7 @@ describeOnBed("a managed node's folder on another machine", () => {
     const [link = ''] = /\S+#\/signup\/\S+/.exec(founded) ?? [];
     await site.shell(
       bed.client,
-      `echo '${password}' | holdfast --server http://alpha.example:8888 account create ann --invitation '${link}'; holdfast group create '#ops'; holdfast send '#ops' before`,
+      `echo '${password}' | holdfast --server http://alpha.example:8888 account create ann --invitation '${link}'; holdfast channel create '#ops'; holdfast send '#ops' before`,
     );
 
     await gamma.destroy();

@@ -50,7 +50,7 @@ it("an organisation's people sign in while nodes die, and its leavers are out wi
   await slapd.person('cara');
   for (const name of ['ben', 'cara'])
     expect(await shell.run(['login', name], `${name}'s secret\n`)).toMatchObject({ status: 0 });
-  const isIn = async (name: string) => (await shell.run(['--as', name, 'sessions'])).status === 0;
+  const isIn = async (name: string) => (await shell.run(['--as', name, 'devices'])).status === 0;
   expect([await isIn('ann'), await isIn('ben')]).toEqual([true, true]);
 
   identity.people.ann = { disabled: true };

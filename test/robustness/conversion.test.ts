@@ -50,7 +50,7 @@ itLong(
     const content = randomBytes(300_000);
     await writeFile(joinPath(home, 'plan.bin'), content);
     await asAnn('send', 'ben', 'the plan', '--file', joinPath(home, 'plan.bin'));
-    await asAnn('group', 'create', '#ops');
+    await asAnn('channel', 'create', '#ops');
     const webhook = await asAnn('bot', 'create', '#ops', 'alerts');
     const [message] = (await before.messages.listMessages({ target: toAnn }, ben)).messages;
     const place = {

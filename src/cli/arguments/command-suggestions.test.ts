@@ -23,8 +23,9 @@ it.each([
   ['quiet 2h', 'quiet now 2h'],
   ['quiet 22:00-7:00', 'quiet hours 22:00-7:00'],
   ['channel kick', 'channel remove'],
-  ['group kick', 'channel remove'],
-  ['group #ops', "channel show '#ops'"],
+  ['group list', 'channel'],
+  ['sessions', 'devices'],
+  ['channel #ops', "channel show '#ops'"],
   ['thread #ops', "thread list '#ops'"],
 ])('%s is %s here', (typed, meant) => {
   const told = expect.objectContaining({ details: { suggestions: [meant] } }) as Error;
@@ -41,9 +42,6 @@ it.each([
   'help search',
   'sned ben',
   'devices',
-  'sessions',
-  'group list',
-  'admin groups',
   'account list',
   'account xyz',
   'quiet --json',

@@ -46,6 +46,7 @@ const commonNames = new Map(
     scripting: 'help scripting',
     workspace: 'admin',
     version: '--version',
+    group: 'channel',
     groups: 'channel list',
     channels: 'channel list',
     room: 'channel',
@@ -57,6 +58,7 @@ const commonNames = new Map(
     invite: 'channel invite',
     topic: 'channel set --topic',
     device: 'devices',
+    sessions: 'devices',
     settings: 'account',
     details: 'channel show',
     waiting: 'outbox',
@@ -150,16 +152,16 @@ export function requireKnownName(program: Command, words: readonly string[]): vo
   const found = findCommand(program, first);
   const group = found && found.commands.length > 0 ? found : undefined;
   const name = group ? second : first;
-  const commands = (group ?? program).commands.flatMap((command) => [command.name(), ...command.aliases()]);
+  const commands = (group ?? program).commands.map((command) => command.name());
   if (name === '' || name === 'help' || commands.includes(name)) return;
   const typed = group ? `${first} ${second}` : first;
-  const start = group ? `${group.name()} ` : '';
+  const start = group ? `${first} ` : '';
   if (pageOnly.has(typed))
     throw new CliError(exitStatus.usage, `unknown command '${typed}'`, { hint: pageOnly.get(typed) });
   // The parser itself suggests commands with similar names.
   const meant =
     commonNames.get(start + name) ??
-    completed(group?.name() ?? first, second) ??
+    completed(first, second) ??
     (nearest(name, commands).length > 0 ? undefined : misspelt(start, name));
   if (meant === undefined) return;
   const hint = `Did you mean ${meant}? (add --help for usage)`;

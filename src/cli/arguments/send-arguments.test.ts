@@ -17,7 +17,6 @@ function parsed(...typed: string[]) {
 
 describe('the words of send', () => {
   it.each([
-    // As released.
     [['send', 'ben', 'hi'], 'hi', {}],
     [['send', 'ben', 'hi', '--json'], 'hi', { json: true }],
     [['send', 'ben', 'Are', 'you', 'there?'], 'Are you there?', {}],

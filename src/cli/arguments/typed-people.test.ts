@@ -16,15 +16,15 @@ function received(...words: readonly string[]): readonly string[] {
 
 it('takes people as the page shows them, and lists with commas', () => {
   expect(received('login', '@ben')).toEqual(['ben']);
-  expect(received('group', 'add', 'ops', '@ben,', 'cleo,dan')).toEqual(['ops', 'ben', 'cleo', 'dan']);
-  expect(received('group', 'remove', 'ops', '@ci[bot]')).toEqual(['ops', 'ci[bot]']);
+  expect(received('channel', 'add', 'ops', '@ben,', 'cleo,dan')).toEqual(['ops', 'ben', 'cleo', 'dan']);
+  expect(received('channel', 'remove', 'ops', '@ci[bot]')).toEqual(['ops', 'ci[bot]']);
   expect(received('admin', 'disable', '@ben')).toEqual(['ben']);
   expect(parseTarget('@ben')).toEqual({ username: 'ben' });
 });
 
 it('leaves texts and titles as they are', () => {
   expect(received('send', '@ben', '@cleo,', 'hi')).toEqual(['ben', '@cleo,', 'hi']);
-  expect(received('group', 'create', '@home', 'ben')).toEqual(['@home', 'ben']);
+  expect(received('channel', 'create', '@home', 'ben')).toEqual(['@home', 'ben']);
   expect(parseTarget('@ home')).toEqual({ group: '#@ home' });
 });
 

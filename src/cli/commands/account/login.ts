@@ -139,13 +139,8 @@ export function addSessionCommands(program: Command): void {
       }),
     );
 
-  addDevicesCommand(program.command('devices'));
-  // Scripts use this name.
-  addDevicesCommand(program.command('sessions', { hidden: true }));
-}
-
-function addDevicesCommand(command: Command): void {
-  command
+  program
+    .command('devices')
     .argument('[name]', 'the new device name, if you use "--rename"')
     .option('--revoke <id>', 'sign out the device with this ID')
     .option('--revoke-others', 'sign out all other devices')

@@ -6,7 +6,7 @@ import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { table } from '../../output/lines.js';
 import { administrate, commandsOf } from '../../session/admin-session.js';
 
-type ServiceOptions = { readonly name?: string; readonly layout?: Layout | 'compact' };
+type ServiceOptions = { readonly name?: string; readonly layout?: Exclude<Layout, 'team'> | 'compact' };
 
 /** Adds the commands for the service's name, default layout and default groups to `admin`. */
 export function addSetupCommands(admin: Command): void {
@@ -20,15 +20,16 @@ export function addSetupCommands(admin: Command): void {
   )
     .option('--name <name>', "the name shown in the web app and on its sign-in page; '' removes it")
     .addOption(
-      new Option(
-        '--layout <layout>',
-        'the layout for people who haven\'t chosen one; "team" is another name for "compact"',
-      ).choices(['standard', 'compact', 'bubbles', 'team']),
+      new Option('--layout <layout>', "the layout for people who haven't chosen one").choices([
+        'standard',
+        'compact',
+        'bubbles',
+      ]),
     )
     .action(
       administrate<ServiceOptions>(async ({ admin: calls, session }, _, options) => {
         const isChange = (options.name ?? options.layout) !== undefined;
-        const layout = options.layout === 'compact' ? 'team' : options.layout;
+        const layout: Layout | undefined = options.layout === 'compact' ? 'team' : options.layout;
         const change = { name: options.name, defaultLayout: layout };
         const { name = '', defaultLayout } = await (isChange ? calls.updateSetup(change) : calls.setup());
         const named = name === '' ? 'has no name' : `is called ${printable(name)}`;

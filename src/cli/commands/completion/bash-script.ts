@@ -1,11 +1,11 @@
 import { programName } from '../../../platform/text/program-name.js';
-import { completedNodes } from './command-tree.js';
+import { allNodes } from './command-tree.js';
 import type { CommandNode } from './command-tree.js';
 import { askProgram, kindWord, pathPattern, quoted, valueCases } from './shell-script.js';
 
 /** A script for bash 3.2 and later. */
 export function bashScript(root: CommandNode): string {
-  const cases = completedNodes(root).map(({ path, children, options, args, more }) => {
+  const cases = allNodes(root).map(({ path, children, options, args, more }) => {
     const commands = children.map(({ name }) => name).join(' ');
     const flags = options.flatMap((option) => option.flags).join(' ');
     const kinds = args.map((kind) => quoted(kindWord(kind))).join(' ');

@@ -35,8 +35,6 @@ export type CommandNode = {
   readonly name: string;
   readonly description: string;
   readonly children: readonly CommandNode[];
-  /** The children under their aliases, which are never proposed. */
-  readonly aliases: readonly CommandNode[];
   /** Includes the global options. */
   readonly options: readonly OptionNode[];
   /** The kinds of its arguments, in order. */
@@ -91,16 +89,12 @@ export function commandTree(program: Command): CommandNode {
     const path = names.join(' ');
     const own = command === program ? [] : help.visibleOptions(command).map(optionNode);
     const last = command.registeredArguments.at(-1);
-    const commands = help.visibleCommands(command);
-    const children = commands.map((child) => node(child, names));
+    const children = help.visibleCommands(command).map((child) => node(child, names));
     return {
       path,
       name: command.name(),
       description: command.description(),
       children,
-      aliases: commands.flatMap((child) =>
-        child.aliases().map((alias) => renamed(node(child, names), [...names, alias].join(' '))),
-      ),
       options: unique([...own, ...globals.filter(({ flags }) => path === '' || !flags.includes('-V'))]),
       args: command.registeredArguments.map((argument) => argumentKind(path, argument)),
       more: last?.variadic ? argumentKind(path, last) : undefined,
@@ -112,15 +106,6 @@ export function commandTree(program: Command): CommandNode {
 /** The node and all below it. */
 export function allNodes(node: CommandNode): readonly CommandNode[] {
   return [node, ...node.children.flatMap(allNodes)];
-}
-
-/** The same with aliases: every command whose options and arguments are completed. */
-export function completedNodes(node: CommandNode): readonly CommandNode[] {
-  return [node, ...[...node.children, ...node.aliases].flatMap(completedNodes)];
-}
-
-function renamed(node: CommandNode, path: string): CommandNode {
-  return { ...node, path, children: node.children.map((child) => renamed(child, `${path} ${child.name}`)) };
 }
 
 /** `help` is both an own and a global option, and is needed once. */

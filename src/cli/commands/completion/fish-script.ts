@@ -1,10 +1,10 @@
 import { programName } from '../../../platform/text/program-name.js';
-import { completedNodes } from './command-tree.js';
+import { allNodes } from './command-tree.js';
 import type { CommandNode, Kind } from './command-tree.js';
 
 /** A script for fish 3 and later. */
 export function fishScript(root: CommandNode): string {
-  const nodes = completedNodes(root);
+  const nodes = allNodes(root);
   const taking = nodes.flatMap(({ path, options }) =>
     options
       .filter(({ takesValue }) => takesValue)

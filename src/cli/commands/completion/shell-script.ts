@@ -1,4 +1,4 @@
-import { completedNodes } from './command-tree.js';
+import { allNodes } from './command-tree.js';
 import type { CommandNode, Kind } from './command-tree.js';
 
 // Common parts of the scripts for bash and zsh, which both understand the same `case` statements.
@@ -15,7 +15,7 @@ export function kindWord(kind: Kind): string {
 
 /** The `case` branches that find the kind of an option's value, by "path option". */
 export function valueCases(root: CommandNode): string {
-  const lines = completedNodes(root).flatMap(({ path, options }) =>
+  const lines = allNodes(root).flatMap(({ path, options }) =>
     options
       .filter(({ takesValue }) => takesValue)
       .flatMap(({ flags, kind }) =>
@@ -27,7 +27,7 @@ export function valueCases(root: CommandNode): string {
 
 /** A `case` pattern with all paths. */
 export function pathPattern(root: CommandNode): string {
-  return completedNodes(root)
+  return allNodes(root)
     .filter(({ path }) => path !== '')
     .map(({ path }) => quoted(path))
     .join('|');

@@ -1,5 +1,5 @@
 import { programName } from '../../../platform/text/program-name.js';
-import { completedNodes } from './command-tree.js';
+import { allNodes } from './command-tree.js';
 import type { CommandNode } from './command-tree.js';
 import { askProgram, kindWord, pathPattern, quoted, valueCases } from './shell-script.js';
 
@@ -7,7 +7,7 @@ import { askProgram, kindWord, pathPattern, quoted, valueCases } from './shell-s
 export function zshScript(root: CommandNode): string {
   const described = (name: string, description: string) =>
     quoted(`${name.replaceAll(':', '\\:')}:${description.replaceAll(':', '\\:')}`);
-  const cases = completedNodes(root).map(({ path, children, options, args, more }) => {
+  const cases = allNodes(root).map(({ path, children, options, args, more }) => {
     const commands = children.map((child) => described(child.name, child.description)).join(' ');
     const flags = options.flatMap((option) =>
       option.flags.map((flag) => described(flag, option.description)),

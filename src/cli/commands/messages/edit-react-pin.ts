@@ -45,23 +45,16 @@ export function addChangeCommands(program: Command): void {
     .command('react')
     .argument('<who>', whoHelp)
     .argument('<number>', numberHelp)
-    .argument(
-      '[emoji]',
-      'an emoji, or the number of a poll option (1 to 10) to vote for it; leave it out to see who reacted',
-    )
+    .argument('[emoji]', 'an emoji; leave it out to see who reacted')
     .option('--remove', 'remove your reaction')
-    .description('react to a message with an emoji, or vote in a poll')
-    .addHelpText(
-      'after',
-      examples('holdfast react bob 7 👍', 'holdfast react bob 7 👍 --remove', "holdfast react '#ops' 12 2"),
-    )
+    .description('react to a message with an emoji')
+    .addHelpText('after', examples('holdfast react bob 7 👍', 'holdfast react bob 7 👍 --remove'))
     .action(
-      act<{ remove?: boolean }>(async (session, [who = '', number = '', typed], { remove = false }) => {
+      act<{ remove?: boolean }>(async (session, [who = '', number = '', emoji], { remove = false }) => {
         const { client } = await session.loggedIn();
         const message = { seq: seqFrom(number), conversationId: await conversationOf(client, who) };
         const names = { conversation_id: message.conversationId, seq: message.seq };
-        if (typed !== undefined) {
-          const emoji = emojiFrom(typed);
+        if (emoji !== undefined) {
           await client.changes.react({ ...message, emoji, remove });
           session.output.print(remove ? 'Reaction removed.' : 'Reaction added.', {
             ...names,
@@ -156,10 +149,4 @@ export function addChangeCommands(program: Command): void {
         session.output.print(sentLine(message), messageJson(message));
       }),
     );
-}
-
-/** Few keyboards can type keycaps. On a poll, such a reaction is a vote. */
-function emojiFrom(typed: string): string {
-  if (typed === '10') return '🔟';
-  return /^[1-9]$/.test(typed) ? `${typed}\ufe0f\u20e3` : typed;
 }

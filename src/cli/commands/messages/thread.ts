@@ -137,7 +137,7 @@ async function nameFrom(session: CliSession, group: string, number: unknown): Pr
   return { conversationId: (await groupFrom(client, group)).id, threadSeq: Number(number) };
 }
 
-/** A bare name is a channel's if the user has such a channel, as released, and otherwise a person's. `@ben` is always a person. */
+/** A bare name is a channel's if the user has such a channel, and otherwise a person's. `@ben` is always a person. */
 async function idFrom(client: ChatClient, who: string): Promise<string> {
   if (who.startsWith('@') || who.startsWith('id:')) return conversationOf(client, who);
   try {

@@ -190,7 +190,7 @@ it.each(['', 'export/'])(
       chat,
       await folderOf(Object.fromEntries(files.map(([name, one]) => [top + name, one]))),
     );
-    expect(printed(report)).toContain(`the folder ${top}teams/a/, which needs an import of its own`);
+    expect(printed(report)).toContain(`which need their own import: 1\n    ${top}teams/a/\n`);
     expect(report.conversations.find(({ label }) => label === '#deck')).toMatchObject({
       result: 'added',
       open: false,

@@ -13,8 +13,6 @@ import { Subscriber, allPages, silentLogger, startChat } from '../testkit/domain
 import { ThreadCalls } from '../testkit/domain/thread-calls.js';
 import { any, isMyTurn, startUrgent, step } from '../testkit/domain/urgent-group.js';
 import { PushService } from '../testkit/external/push-service.js';
-import { MemoryStore } from '../testkit/store/memory-store.js';
-import { setSchema } from '../testkit/store/set-schema.js';
 import { storeOver } from '../testkit/store/store-over.js';
 
 const first = { pageSize: 0, pageToken: '' };
@@ -264,14 +262,6 @@ it('shows no text that was written after a removal during the call (G11)', async
   expect(await listed((await startChat({ store: slow, clock })).chat, ann)).toEqual([]);
 });
 
-it('stores no keywords beside nodes of 0.3.0', async () => {
-  const store = new MemoryStore();
-  await setSchema(store, 5);
-  const { chat, join } = await startChat({ store });
-  await expect(chat.keywords.update(await join('ann'), { add: ['outage'] })).rejects.toMatchObject({
-    reason: 'UPGRADE_UNFINISHED',
-  });
-});
 
 it('loses only earlier keyword hits without the search index, and says so', async () => {
   const { chat, ann, bens } = await world({});

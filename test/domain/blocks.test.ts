@@ -233,13 +233,6 @@ it('refuses what makes no sense, and more than a thousand people', async () => {
   expect([unreadCount, about?.mentionCount]).toEqual([1, 0]);
 }, 60_000);
 
-it('waits until every node knows blocks', async () => {
-  const { chat, join } = await startChat({ store: new MemoryStore() });
-  const ann = await join('ann');
-  await join('ben');
-  await expect(chat.blocks.block(ann, 'ben')).rejects.toMatchObject({ reason: 'UPGRADE_UNFINISHED' });
-  expect((await chat.blocks.list(ann, { pageSize: 0, pageToken: '' })).items).toEqual([]);
-});
 
 it('does not count what a blocked person thinks of a group’s messages, for the one who blocks alone', async () => {
   const { chat, join } = await startChat();

@@ -12,10 +12,7 @@ import { kindOf } from '../../src/data/backup/backup-kind.js';
 import { botEventTables } from '../../src/features/integrations/bots/event-queue/bot-event-tables.js';
 import { hour, minute, startBotWorld } from '../testkit/domain/bots.js';
 import { groupOf, write } from '../testkit/domain/group-requests.js';
-import { startChat } from '../testkit/domain/test-chat.js';
 import { checkStore } from '../testkit/store/check-store.js';
-import { setSchema } from '../testkit/store/set-schema.js';
-import { storeOver } from '../testkit/store/store-over.js';
 
 async function start() {
   const world = await startBotWorld({ hooks: { caller: noHookClient, interval: 5 } });
@@ -230,15 +227,6 @@ it('keeps no row for a message that was deleted long ago', async () => {
   expect(await news()).toEqual([]);
 });
 
-it('issues no ticket before schema 6', async () => {
-  const { store, clock, addBot } = await startBotWorld();
-  const { caller } = await addBot('deploy', 'write');
-  await setSchema(store, 5);
-  const { chat } = await startChat({ store: storeOver(store, {}), clock });
-  await expect(chat.botEvents.issueTicket('bot-connection', caller, [])).rejects.toMatchObject({
-    reason: 'UPGRADE_UNFINISHED',
-  });
-});
 
 it('tells the app, the owners and the operators what it gives up, and the channel once an hour', async () => {
   const { chat, clock, connect, listening, told, notices, say } = await start();

@@ -3,13 +3,11 @@ import { eventually } from '../../harness/deadline.js';
 import { noHookClient } from '../../src/features/integrations/bots/outgoing-hooks/hook-client.js';
 import type { Caller } from '../../src/chat/context/types.js';
 import { partitions } from '../../src/chat/tables/partitions.js';
-import { tables } from '../../src/chat/tables/tables.js';
 import { joinAs, operator } from '../testkit/domain/admin.js';
 import { hour, minute, startBotWorld } from '../testkit/domain/bots.js';
 import { groupOf, membersOf, write } from '../testkit/domain/group-requests.js';
 import { password, startChat } from '../testkit/domain/test-chat.js';
 import { dyingAfter } from '../testkit/store/faulty-store.js';
-import { MemoryStore } from '../testkit/store/memory-store.js';
 
 const page = { pageSize: 0, pageToken: '' };
 const reasonOf = async (call: Promise<unknown>) =>
@@ -224,12 +222,3 @@ it('a creation that was cut off after any commit can be repeated', async () => {
   }
 });
 
-it('there are no bots while older programs may use the store', async () => {
-  const store = new MemoryStore();
-  const value = tables.schema.encode({ version: 3 });
-  await store.commit({ checks: [], writes: [{ type: 'put', key: tables.schema.key(), value }] });
-  const { chat, join } = await startChat({ store });
-  const ann = await join('ann');
-  const { id } = await chat.groups.create(ann, groupOf());
-  expect(await reasonOf(chat.bots.create(ann, { conversationId: id, name: 'a' }))).toBe('UPGRADE_UNFINISHED');
-});

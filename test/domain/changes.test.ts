@@ -8,7 +8,6 @@ import type { EditBase } from '../../src/model/edit-base.js';
 import { groupOf, write } from '../testkit/domain/group-requests.js';
 import { startNodesInMemory } from '../testkit/domain/memory-chat.js';
 import { password, say, startChat } from '../testkit/domain/test-chat.js';
-import { MemoryStore } from '../testkit/store/memory-store.js';
 import { storeOver } from '../testkit/store/store-over.js';
 
 const page = { pageSize: 200, pageToken: '' };
@@ -416,20 +415,6 @@ describe('pins', () => {
   });
 });
 
-it('nothing of it is written while a program of before may have the store open', async () => {
-  const { chat, join } = await startChat({ store: new MemoryStore() });
-  const [ann] = [await join('ann'), await join('ben')];
-  const { conversationId: id } = await say(chat, ann, 'ben', 'hello');
-  const reply = { target: { username: 'ben' }, text: 'x', clientMessageId: 'x', knownSeq: undefined };
-  const calls = [
-    edit(chat, ann, id, 1, 'x'),
-    react(chat, ann, id, 1, '👍'),
-    chat.changes.pin(ann, { conversationId: id, seq: 1, remove: false }),
-    chat.messages.send(ann, { ...reply, replyTo: 1 }),
-    chat.messages.send(ann, { ...reply, text: '', forward: { conversationId: id, seq: 1 } }),
-  ];
-  expect(await Promise.all(calls.map(reasonOf))).toEqual(calls.map(() => 'UPGRADE_UNFINISHED'));
-});
 
 it.each(['new', 'marked as unread'])(
   'counts right if the reader deletes a deleted message meanwhile: %s',

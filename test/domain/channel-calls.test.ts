@@ -2,8 +2,6 @@ import { expect, it } from 'vitest';
 import { PushPost } from '../../src/adapters/push/push-post.js';
 import { WebPush } from '../../src/adapters/push/web-push.js';
 import type { Caller } from '../../src/chat/context/types.js';
-import { raiseSchema } from '../../src/chat/store-access/schema.js';
-import { tables } from '../../src/chat/tables/tables.js';
 import { callHint } from '../../src/client/display-text/call-hint.js';
 import type { RingState } from '../../src/model/calls.js';
 import type { Call } from '../../src/model/content/content.js';
@@ -11,7 +9,6 @@ import { bodyOf, exportText, importText, openStore } from '../testkit/data/trans
 import { groupOf, write } from '../testkit/domain/group-requests.js';
 import { Subscriber, login, password, silentLogger, startChat } from '../testkit/domain/test-chat.js';
 import { PushService } from '../testkit/external/push-service.js';
-import { MemoryStore } from '../testkit/store/memory-store.js';
 
 const minute = 60_000;
 
@@ -84,14 +81,6 @@ it('takes no participants from the sender, and no record from somebody who canno
   expect((await read()).content).toEqual({ type: 'call', video: false });
 });
 
-it('records nothing before schema 7', async () => {
-  const store = new MemoryStore();
-  await store.commit({ checks: [], writes: [{ type: 'put', ...tables.schema.at().with({ version: 6 }) }] });
-  const { ann, record } = await startCall({ store });
-  await expect(record(ann)).rejects.toMatchObject({ reason: 'UPGRADE_UNFINISHED' });
-  await raiseSchema(store);
-  expect((await record(ann)).content).toMatchObject({ participants: ['ann'] });
-});
 
 it('keeps the participants in an export, and leaves out a deleted account', async () => {
   const { chat, store, ann, ben, record, read } = await startCall();

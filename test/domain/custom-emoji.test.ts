@@ -21,8 +21,6 @@ import { operator } from '../testkit/domain/admin.js';
 import { bytesOf } from '../testkit/domain/files.js';
 import { MemoryContents } from '../testkit/domain/packs.js';
 import { Subscriber, login, password, startChat } from '../testkit/domain/test-chat.js';
-import { setSchema } from '../testkit/store/set-schema.js';
-import { MemoryStore } from '../testkit/store/memory-store.js';
 
 const actorOf = ({ accountId }: Caller) => ({ kind: 'account', accountId, address: '' }) as const;
 
@@ -103,15 +101,6 @@ it('refuses bad names and pictures, and the files of others', async () => {
   }
 });
 
-it('stores no emoji beside older nodes', async () => {
-  const store = new MemoryStore();
-  await setSchema(store, 5);
-  const { chat, ann, upload } = await startWithKinds({ store });
-  const { id: fileId } = await upload(ann, 'a');
-  await expect(chat.emoji.add(ann, { name: 'logo', fileId })).rejects.toMatchObject({
-    reason: 'UPGRADE_UNFINISHED',
-  });
-});
 
 const exported = {
   Slack: slackTeam({

@@ -201,17 +201,6 @@ it('refuses a bad change as a whole', async () => {
   expect(await chat.setup.info()).toEqual({ defaultLayout: 'bubbles' });
 });
 
-it('stores nothing new before schema 6', async () => {
-  const store = new MemoryStore();
-  const value = tables.schema.encode({ version: 5 });
-  await store.commit({ checks: [], writes: [{ type: 'put', key: tables.schema.key(), value }] });
-  const { chat } = await startChat({ store });
-  expect(await reasonOf(chat.setup.update(operator, { name: 'Acme' }))).toBe('UPGRADE_UNFINISHED');
-  expect(await reasonOf(chat.invitations.create(operator, { ...invite, groups: ['#ops'] }))).toBe(
-    'UPGRADE_UNFINISHED',
-  );
-  expect(adminTables.order.encode(noOrder)).toEqual(adminTables.order.encode(noOrder, 2));
-});
 
 it('keeps the setup in an export and a backup', async () => {
   const { store, folder } = await storeInFolder();

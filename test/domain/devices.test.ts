@@ -1,8 +1,7 @@
 import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { startNodesInMemory } from '../testkit/domain/memory-chat.js';
-import { Subscriber, password, startChat } from '../testkit/domain/test-chat.js';
-import { MemoryStore } from '../testkit/store/memory-store.js';
+import { Subscriber, password } from '../testkit/domain/test-chat.js';
 
 const hour = 3_600_000;
 const laptop = {
@@ -106,15 +105,3 @@ it('a session says from where it was last used, for one write an hour', async ()
   await login(laptop);
 });
 
-it('writes nothing that an older program cannot read before the upgrade is complete', async () => {
-  const { chat, clock } = await startChat({ store: new MemoryStore() });
-  await chat.accounts.create({ username: 'ann', password });
-  const request = { username: 'ann', password, deviceName: 'phone', address: '10.0.0.7', device: phone };
-  const { token } = await chat.sessions.login(request);
-  const ann = await chat.sessions.authenticate(token);
-  clock.now += 25 * hour;
-  await chat.sessions.authenticate(token, { address: () => '10.0.0.8' });
-  await eventually('it is renewed', async () => (await chat.sessions.list(ann))[0]?.useTime === clock.now);
-  expect((await chat.sessions.list(ann))[0]).not.toHaveProperty('address');
-  expect((await chat.sessions.list(ann))[0]).not.toHaveProperty('client');
-});

@@ -9,16 +9,14 @@ import { pushThread } from '../../src/features/messaging/notifications/push/push
 import { bodyOf, exportText, importText } from '../testkit/data/transfer.js';
 import { reasonOf } from '../testkit/domain/admin.js';
 import { MemoryContents, packing, sendMany } from '../testkit/domain/packs.js';
-import { put, sideRowsInStore, writeAll } from '../testkit/domain/side-rows.js';
+import { sideRowsInStore } from '../testkit/domain/side-rows.js';
 import { password, say, startChat } from '../testkit/domain/test-chat.js';
 import { ThreadCalls } from '../testkit/domain/thread-calls.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 
 /** Ann has asked Ben something, and both have read it. */
-async function world({ schema = 7, ...options }: Parameters<typeof startChat>[0] & { schema?: number } = {}) {
-  const store = new MemoryStore();
-  await writeAll(store, [put(tables.schema.key(), tables.schema.encode({ version: schema }))]);
-  const test = await startChat({ store, ...options });
+async function world(options: Parameters<typeof startChat>[0] = {}) {
+const test = await startChat(options);
   const [asAnn, asBen] = [await test.join('ann'), await test.join('ben')];
   const { conversationId: id, seq: root } = await say(test.chat, asAnn, 'ben', 'Which pump?');
   const [ann, ben] = [new ThreadCalls(test.chat, asAnn, id), new ThreadCalls(test.chat, asBen, id)];
@@ -27,6 +25,7 @@ async function world({ schema = 7, ...options }: Parameters<typeof startChat>[0]
 }
 
 const textsOf = (all: readonly { readonly text: string }[]) => all.map(({ text }) => text);
+const versionOf = (text: string) => (JSON.parse(text.split('\n')[0] ?? '') as { version: number }).version;
 const firstPage = { pageSize: 50, pageToken: '' };
 
 it('a reply stays unread until its thread is read, and an older client reads it with the conversation', async () => {
@@ -54,22 +53,6 @@ it('marking all as read includes these threads', async () => {
   expect((await ann.news())?.threadCount).toBe(0);
 });
 
-it('needs schema 7, and writes nothing that 0.4.0 cannot read until the first reply', async () => {
-  const { chat, store, clock, id, ann, ben, root } = await world({ schema: 6 });
-  const scheduled = { id: 'a', target: { conversationId: id }, text: 'a', sendTime: clock.now + 60_000 };
-  const refusals = [
-    ben.answer(root, 'a'),
-    ben.answers(root),
-    ben.read(root, root),
-    chat.scheduled.schedule(ben.caller, { ...scheduled, threadSeq: root }),
-  ];
-  expect(await Promise.all(refusals.map(reasonOf))).toEqual(refusals.map(() => 'UPGRADE_UNFINISHED'));
-  await raiseSchema(store);
-  await ann.readConversation((await ben.send('plain')).seq, false);
-  const rows = [tables.head.key(id), tables.entry.key(ann.caller.accountId, id)].map((key) => ({ key }));
-  expect((await store.read(rows)).results.flat().map(({ value }) => value[1])).toEqual([1, 1]);
-  await ben.answer(root, 'a');
-});
 
 it('both people always follow, and nobody else sees anything', async () => {
   const { chat, join, id, ann, ben, root } = await world();
@@ -200,6 +183,15 @@ it('a page of the conversation skips a long thread', async () => {
   await raiseSchema(copy);
   await importText(copy, exported);
   expect(bodyOf(await exportText(copy))).toEqual(bodyOf(exported));
+});
+
+it('a scheduled first reply needs version 7 of the export', async () => {
+  const { chat, store, clock, id, ben, root } = await world();
+  const scheduled = { target: { conversationId: id }, text: 'a', sendTime: clock.now + 60_000 };
+  await chat.scheduled.schedule(ben.caller, { ...scheduled, id: 'a' });
+  expect(versionOf(await exportText(store))).toBe(5);
+  await chat.scheduled.schedule(ben.caller, { ...scheduled, id: 'b', threadSeq: root });
+  expect(versionOf(await exportText(store))).toBe(7);
 });
 
 it("a push names the thread in a field that 0.4.0 does not take for a channel's", async () => {

@@ -10,9 +10,7 @@ import { drillTables } from '../../src/features/paging/drills/tables.js';
 import { drillLimits } from '../../src/model/drill.js';
 import type { PushPayload } from '../../src/model/push-payload.js';
 import { deliver } from '../testkit/domain/outbox.js';
-import { MemoryStore } from '../testkit/store/memory-store.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
-import { setSchema } from '../testkit/store/set-schema.js';
 import { startWithKinds } from '../testkit/domain/file-kinds.js';
 import { Subscriber, password, startChat } from '../testkit/domain/test-chat.js';
 
@@ -231,17 +229,6 @@ it('exports email drills', async () => {
   expect(await exportText(copy)).toContain('"email":true');
 });
 
-it('stores nothing new while older nodes may run', async () => {
-  const store = new MemoryStore();
-  await setSchema(store, 6);
-  const { admin, sender } = await start([], { store });
-  await expect(admin.start(operator, 'one', ['ann'], true)).rejects.toMatchObject({
-    reason: 'UPGRADE_UNFINISHED',
-  });
-  await admin.start(operator, 'one', ['ann']);
-  await sender.round();
-  expect((await admin.results(operator, 'one')).results).toMatchObject([{ reach: 'pushed', deliveries: [] }]);
-});
 
 it('passes quiet hours only if urgent messages do, while a warning waits for their end', async () => {
   const { chat, admin, answers, sender, warnings, clock, ann, tokens } = await start();

@@ -21,9 +21,7 @@ import { login, startChat } from '../testkit/domain/test-chat.js';
 import { FaultyStore } from '../testkit/store/faulty-store.js';
 import type { Fate } from '../testkit/store/faulty-store.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
-import { setSchema } from '../testkit/store/set-schema.js';
 import { storeOver } from '../testkit/store/store-over.js';
-import { storedData } from '../testkit/store/stored-data.js';
 
 const { accountItem, deviceItem, device, identity, rosterEntry } = encryptionTables;
 
@@ -100,23 +98,6 @@ describe("the admin's switch", () => {
     await chat.encryptionKeys.put(ann, identityOf('two', (await chat.encryptionKeys.own(ann)).identityId));
   });
 
-  it('and all keys wait for the end of an upgrade', async () => {
-    const store = new MemoryStore();
-    await setSchema(store, 6);
-    const { chat, join } = await startChat({ store });
-    const ann = await join('ann');
-    const before = await storedData(store);
-    const attempts = [
-      chat.setup.allowEncryption(operator, true),
-      chat.encryptionKeys.put(ann, identityOf('one')),
-      createEncrypted(chat, ann, []),
-    ];
-    expect(await Promise.all(attempts.map(reasonOf))).toEqual(Array(3).fill('UPGRADE_UNFINISHED'));
-    const request = { device: deviceOf('phone'), keyProof: '', requestsApproval: true };
-    expect(await reasonOf(chat.encryptionKeys.putDevice(ann, request))).toBe('ENCRYPTION_DEVICE_UNAPPROVED');
-    expect(await storedData(store)).toEqual(before);
-    expect(await chat.setup.allowsEncryption()).toBe(false);
-  });
 });
 
 describe('identities and devices', () => {

@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import type { Caller } from '../../src/chat/context/types.js';
-import { raiseSchema } from '../../src/chat/store-access/schema.js';
+import { deleteRows } from '../../src/chat/store-access/transaction.js';
+import { integrationTables } from '../../src/features/integrations/webhooks/tables.js';
 import { pagerDutyEvent } from '../../src/features/integrations/webhooks/formats/pagerduty-event.js';
 import type { PathStage } from '../../src/model/content/escalation-paths.js';
 import { noRules } from '../../src/model/content/integrations.js';
@@ -173,7 +174,7 @@ describe('a source', () => {
   });
 
   it("pages if 0.5.0 has taken PagerDuty's events with its token", async () => {
-    const { chat, store, ann, id: conversationId } = await startPaging({ schema: 7 });
+    const { chat, store, ann, id: conversationId } = await startPaging();
     const named = { conversationId, name: 'hook' };
     await chat.bots.create(ann, named);
     const { token } = await chat.bots.createToken(ann, { ...named, scope: 'post', label: '' });
@@ -184,7 +185,9 @@ describe('a source', () => {
     expect(await problems()).toEqual(['postsOnly']);
     const event = { event_action: 'trigger', dedup_key: 'disk', payload: { summary: 'disk' } };
     await chat.webhooks.enqueue(await chat.sessions.authenticate(token), pagerDutyEvent(event));
-    await raiseSchema(store);
+    // 0.5.0 kept no log of requests.
+const { accountId } = await chat.sessions.authenticate(token);
+await deleteRows(store, [integrationTables.request.range(accountId)]);
     expect(await problems()).toEqual(['pages']);
   });
 

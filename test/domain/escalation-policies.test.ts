@@ -6,8 +6,6 @@ import type { EscalationStep } from '../../src/model/content/urgent.js';
 import { decodePolicy, encodePolicy } from '../../src/wire/urgent.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { login, password, startChat } from '../testkit/domain/test-chat.js';
-import { MemoryStore } from '../testkit/store/memory-store.js';
-import { setSchema } from '../testkit/store/set-schema.js';
 
 const step = { afterSeconds: 60, people: ['ben'], teams: [], email: false };
 const policy = { senders: 'admins', repeatSeconds: 30, steps: [step] } as const;
@@ -72,12 +70,6 @@ it('refuses an invalid policy and keeps the old one', async () => {
   expect(await policies.get(ann, id)).toEqual(policy);
 });
 
-it('stores no policy before schema 6', async () => {
-  const store = new MemoryStore();
-  await setSchema(store, 5);
-  const { ann, id, policies } = await start({ store });
-  await expect(policies.set(ann, id, policy)).rejects.toMatchObject({ reason: 'UPGRADE_UNFINISHED' });
-});
 
 it('imports policies and acknowledgements, but opens no escalation', async () => {
   const { chat, store, ann, ben, cat, id, policies } = await start();

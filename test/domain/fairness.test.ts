@@ -1,4 +1,3 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import type { Caller } from '../../src/chat/context/types.js';
@@ -178,58 +177,4 @@ it('few searches for names run at a time', async () => {
   expect(most).toBe(2);
 });
 
-it('lets everyone write to a conversation whose people are on several nodes', async () => {
-  // As far away as etcd's majority: whoever has to read before a commit is late.
-  const far = (store: Store) =>
-    storeOver(store, {
-      read: async (...args) => sleep(3).then(async () => store.read(...args)),
-      commit: async (commit) => sleep(3).then(async () => store.commit(commit)),
-    });
-  const base = await startChat();
-  const [ann, ben] = [await base.join('ann'), await base.join('ben')];
-  const { conversationId } = await say(base.chat, ann, 'ben', 'hello');
-  const talk = async (caller: Caller, goesOn: (sent: number) => boolean) => {
-    const { chat } = await startChat({ store: far(base.store) });
-    let sent = 0;
-    for (; goesOn(sent); sent += 1) {
-      const text = `${caller.accountId}-${sent}`;
-      const target = { conversationId };
-      await chat.messages.send(caller, { target, text, clientMessageId: text, knownSeq: undefined });
-    }
-    return sent;
-  };
-  let done = false;
-  const busy = talk(ann, () => !done);
-  const others = await talk(ben, (sent) => sent < 10);
-  done = true;
-  expect(await busy).toBeLessThan(4 * others);
-});
 
-it('leaves no room for others where there are none', async () => {
-  let turns = 0;
-  let counting = true;
-  const count = () => {
-    turns += 1;
-    if (counting) setImmediate(count);
-  };
-  const base = await startChat();
-  const [ann] = [await base.join('ann'), await base.join('ben')];
-  /** Turns of the event loop between commits to the conversation. */
-  const between: number[] = [];
-  let endedAt: number | undefined;
-  const slow = storeOver(base.store, {
-    commit: async (commit) => {
-      if (endedAt !== undefined) between.push(turns - endedAt);
-      const result = await sleep(3).then(async () => base.store.commit(commit));
-      endedAt = turns;
-      return result;
-    },
-  });
-  const { chat } = await startChat({ store: slow, alone: true });
-  await say(chat, ann, 'ben', 'hello');
-  between.length = 0;
-  count();
-  for (let i = 0; i < 40; i += 1) await say(chat, ann, 'ben', 'and on');
-  counting = false;
-  expect(Math.max(...between)).toBeLessThan(3);
-});

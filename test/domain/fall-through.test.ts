@@ -329,20 +329,3 @@ it('folds the repeats to many people into one row each, and lists them in pages'
   expect(counts).toEqual(numbers.map(() => 3));
 });
 
-it('writes no new form and keeps the times of the steps at schema 6', async () => {
-  const { store, id, send, setPolicy, settle, summary, timeline, expire, told, ...more } = await world({
-    schema: 6,
-  });
-  await more.addPhone('olga');
-  await setPolicy({ steps: [step] });
-  await expectRefusal(send('@empty fire'), 'URGENT_NO_RECIPIENTS');
-  const sent = await send('@cat fire');
-  await settle();
-  expect(await summary(sent)).toEqual(sent.content);
-  await settle(60);
-  const [[row] = []] = (await store.read([{ key: tables.escalation.key(id, sent.seq) }])).results;
-  expect(row && tables.escalation.decode(row.value)).toMatchObject({ stepsBegun: 1, reach: undefined });
-  await expire(sent);
-  expect([await timeline(sent), await told('page-unanswered')]).toEqual([[], '']);
-  expect(more.outside.notices).toEqual(['page-unanswered olga']);
-});

@@ -1,7 +1,5 @@
-import { unpack } from 'msgpackr';
 import { expect, it } from 'vitest';
 import { pushContent } from '../../src/features/messaging/notifications/push/push-content.js';
-import { tables } from '../../src/chat/tables/tables.js';
 import type { SearchIndex } from '../../src/features/messaging/search/search-index.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
@@ -11,7 +9,6 @@ import { directIndex } from '../testkit/domain/search-index.js';
 import { login, startChat } from '../testkit/domain/test-chat.js';
 import { WriterLink } from '../testkit/network/writer-link.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
-import { setSchema } from '../testkit/store/set-schema.js';
 
 const voice = { type: 'voice', seconds: 67, waveform: [3, 250] } as const;
 const oldName = 'Voice message 1m07s ▁█.ogg';
@@ -53,21 +50,6 @@ it('refuses a malformed kind, and content that does not fit', async () => {
     await expect(upload(ann, 'a', kind, type)).rejects.toMatchObject({ reason: 'FILE_KIND_INVALID' });
 });
 
-it('stores only the form of 0.3 before schema 6', async () => {
-  const store = new MemoryStore();
-  await setSchema(store, 5);
-  const { ann, upload, send } = await startWithKinds({ store });
-  const { id } = await upload(ann, 'a.ogg', voice, 'audio/ogg');
-  const { conversationId, seq, files } = await send(ann, 'ben', { fileIds: [id] });
-  expect(files).toMatchObject([{ name: oldName, kind: coarse }]);
-  const { results } = await store.read([
-    { key: tables.file.key(id) },
-    { key: tables.message.key(conversationId, seq) },
-  ]);
-  const [file, message] = results.flat().map(({ value }) => unpack(value) as unknown[]);
-  expect(file?.[0]).toBe(1);
-  expect(message).toContainEqual([[id, oldName, 'audio/ogg', 9, 0, 0, 0]]);
-});
 
 it.each([
   ['a new index', []],

@@ -6,8 +6,6 @@ import { maxFolders } from '../../src/model/folder.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { reasonOf } from '../testkit/domain/admin.js';
 import { Subscriber, login, password, startChat } from '../testkit/domain/test-chat.js';
-import { MemoryStore } from '../testkit/store/memory-store.js';
-import { setSchema } from '../testkit/store/set-schema.js';
 
 async function start() {
   const { chat, store, clock, join } = await startChat();
@@ -67,13 +65,7 @@ it('refuses bad names, too many folders and those of others, and leaves out form
   expect((await folders.list(ben))[0]?.conversationIds).toEqual([]);
 });
 
-it('writes no folders before schema 6, and erases them with the account', async () => {
-  const old = new MemoryStore();
-  await setSchema(old, 5);
-  const before = await startChat({ store: old });
-  const eve = await before.join('eve');
-  expect(await before.chat.folders.list(eve)).toEqual([]);
-  expect(await reasonOf(before.chat.folders.create(eve, 'Work'))).toBe('UPGRADE_UNFINISHED');
+it('erases folders with the account', async () => {
 
   const { chat, store, ben, group } = await start();
   await chat.folders.set(ben, await group('Ops'), await chat.folders.create(ben, 'Work'));

@@ -6,8 +6,6 @@ import { groupOf, membersOf, textsOf, write } from '../testkit/domain/group-requ
 import { startChat } from '../testkit/domain/test-chat.js';
 import { ThreadCalls } from '../testkit/domain/thread-calls.js';
 import { WriterLink } from '../testkit/network/writer-link.js';
-import { MemoryStore } from '../testkit/store/memory-store.js';
-import { setSchema } from '../testkit/store/set-schema.js';
 
 const ops = { handle: 'ops' };
 
@@ -86,19 +84,12 @@ it.each(['itself', 'through another node'])(
   },
 );
 
-it('archiving is for administrators, needs schema 6 like previews, and is logged once', async () => {
-  const store = new MemoryStore();
-  await setSchema(store, 5);
-  const { chat, join } = await startChat({ store });
+it('archiving is for administrators, and is logged once', async () => {
+const { chat, join } = await startChat();
   const ann = await join('ann');
-  const { id: conversationId } = await chat.groups.create(ann, groupOf({ ...ops, join: 'open' }));
-  const archive = async (readOnly: boolean, actor = operator) =>
+  await chat.groups.create(ann, groupOf({ ...ops, join: 'open' }));
+const archive = async (readOnly: boolean, actor = operator) =>
     reasonOf(chat.groupAdministration.setReadOnly(actor, ops, readOnly));
-  expect(await archive(true)).toBe('UPGRADE_UNFINISHED');
-  expect(await reasonOf(chat.groups.update(ann, { conversationId, preview: true }))).toBe(
-    'UPGRADE_UNFINISHED',
-  );
-  await setSchema(store, 6);
   expect(await archive(true, actorOf(ann))).toBe('ADMINISTRATORS_ONLY');
   for (const readOnly of [true, true, false]) expect(await archive(readOnly)).toBe('none');
   const { items } = await chat.auditLog.list(operator, {

@@ -1,11 +1,9 @@
 import { expect, it } from 'vitest';
-import { transact } from '../../src/chat/store-access/transaction.js';
-import { tables } from '../../src/chat/tables/tables.js';
 import { readMonitors } from '../../src/features/paging/monitors/heartbeats.js';
 import { monitorTables } from '../../src/features/paging/monitors/tables.js';
 import { bodyOf, exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { hour, minute } from '../testkit/domain/bots.js';
-import { callMonitor, runJobs, startMonitorWorld } from '../testkit/domain/monitors.js';
+import { runJobs, startMonitorWorld } from '../testkit/domain/monitors.js';
 import { FaultyStore, dyingAfter } from '../testkit/store/faulty-store.js';
 
 const missed = 'open 🔴 *Heartbeat missed: backup*';
@@ -78,27 +76,6 @@ it('a job that keeps failing has one alert, which shows its latest log', async (
   expect((await messages())[0]?.text).toContain('run 105');
 });
 
-it('at schema 7, a failure pages, a cron line is refused, and rows stay as 0.5.0 stores them', async () => {
-  const { ann, store, addNode, token, after, target, settings } = await called();
-  await transact(store, (tx) => tx.put(tables.schema.at(), { version: 7 }));
-  const versions = new Set<number | undefined>();
-  const node = await addNode(
-    new FaultyStore(store, (_, { writes }) => {
-      // The record's version follows the three bytes of MessagePack's array header.
-      for (const write of writes)
-        if (write.type === 'put' && monitorTables.heartbeat.has(write.key)) versions.add(write.value[3]);
-      return 'done';
-    }),
-  );
-  const refusal = { reason: 'UPGRADE_UNFINISHED' };
-  await expect(node.heartbeats.create(ann, { ...settings, ...nightly, name: 'b' })).rejects.toMatchObject(
-    refusal,
-  );
-  await expect(node.heartbeats.update(ann, { ...target, ...nightly })).rejects.toMatchObject(refusal);
-  await callMonitor(node, token, { kind: 'started' });
-  await callMonitor(node, token, failure);
-  expect([await after(0, node), [...versions]]).toEqual([[failed], [1]]);
-});
 
 it('a cron monitor expects each run, also from a clock that is a little ahead, and none on the weekend', async () => {
   const { addMonitor, clock, after } = await startMonitorWorld();

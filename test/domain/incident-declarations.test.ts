@@ -4,9 +4,8 @@ import { tables } from '../../src/chat/tables/tables.js';
 import { incidentTables } from '../../src/features/paging/incidents/tables.js';
 import { operator, reasonOf } from '../testkit/domain/admin.js';
 import { createEncrypted, setUpEncryption } from '../testkit/domain/encryption.js';
-import { firstPage, incidentCalls, startIncidents } from '../testkit/domain/incidents.js';
+import { firstPage, startIncidents } from '../testkit/domain/incidents.js';
 import { Subscriber, allPages, login } from '../testkit/domain/test-chat.js';
-import { startUrgent } from '../testkit/domain/urgent-group.js';
 import { FaultyStore, hangingAt } from '../testkit/store/faulty-store.js';
 import { auditIncidents } from '../testkit/store/incident-audit.js';
 
@@ -48,15 +47,6 @@ it('refuses a bad declaration without leaving anything', async () => {
   expect(await auditIncidents(store)).toEqual([]);
 });
 
-it('waits for schema 8', async () => {
-  const { chat, ann, id } = await startUrgent({}, 7);
-  const { declare, change, listed } = incidentCalls(chat);
-  expect([await reasonOf(declare(ann)), await reasonOf(change(ann, id, {})), await listed(ann)]).toEqual([
-    'UPGRADE_UNFINISHED',
-    'UPGRADE_UNFINISHED',
-    [],
-  ]);
-});
 
 it('gives one incident to people who declare at once through different nodes', async () => {
   const { ann, ben, cat, alert, addNode, listed } = await startIncidents();

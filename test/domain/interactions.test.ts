@@ -11,8 +11,6 @@ import { Receiver, hour, startBotWorld } from '../testkit/domain/bots.js';
 import { groupOf, write } from '../testkit/domain/group-requests.js';
 import { Subscriber, login, startChat } from '../testkit/domain/test-chat.js';
 import { checkStore } from '../testkit/store/check-store.js';
-import { setSchema } from '../testkit/store/set-schema.js';
-import { storeOver } from '../testkit/store/store-over.js';
 
 const yes: Button = { id: 'yes', label: 'Yes', value: 'v1', style: 'primary', rowId: 'row' };
 const hooks = { caller: new HookPost(['127.0.0.1'], hour), interval: 5 };
@@ -294,31 +292,9 @@ it('sends no presses to other hooks, and forgets the failure of a press that is 
   await eventually('the failure is forgotten', async () => !(await fails()));
 });
 
-it('stores no interactions beside a node of 0.3, and withholds an ephemeral answer', async () => {
-  const { ann, ben, id, addBot, texts, clock, store } = await startBotWorld();
-  const { caller: bot, named } = await addBot('deploy', 'write');
-  await setSchema(store, 5);
-  const { chat } = await startChat({ store: storeOver(store, {}), clock, hooks });
-  const receiver = await Receiver.start();
-  receiver.reply = () => ({ body: JSON.stringify({ response_type: 'ephemeral', text: 'secret' }) });
-  const hook = { ...named, url: receiver.url, withBots: false };
-  const unfinished = { reason: 'UPGRADE_UNFINISHED' };
-  const message = { target: { conversationId: id }, text: 'Go?', clientMessageId: 'm', knownSeq: undefined };
-  await expect(
-    chat.messages.send(bot, { ...message, content: { type: 'buttons', buttons: [yes] } }),
-  ).rejects.toMatchObject(unfinished);
-  await expect(chat.commands.set(bot, [])).rejects.toMatchObject(unfinished);
-  await expect(
-    chat.bots.createHook(ann, { ...hook, events: ['buttons'], command: '' }),
-  ).rejects.toMatchObject(unfinished);
-  await chat.bots.createHook(ann, { ...hook, events: [], command: 'status' });
-  await write(chat, ben, id, '/status');
-  await eventually('the bot has answered', async () => (await texts()).length === 2);
-  expect((await texts())[1]).toContain('The response is hidden');
-});
 
-it("keeps a button's question, in an export too, and refuses it beside older nodes", async () => {
-  const { store, clock, bot, id, send } = await start();
+it("keeps a button's question, in an export too", async () => {
+const { store, send } = await start();
   const asking = { ...yes, confirm: { title: 'Sure?', text: 'It goes\nlive.' } };
   expect((await send([asking])).content).toEqual({ type: 'buttons', buttons: [asking] });
   const long = { ...yes, confirm: { title: '', text: 'x'.repeat(301) } };
@@ -326,14 +302,4 @@ it("keeps a button's question, in an export too, and refuses it beside older nod
   const copy = await openStore();
   await importText(copy, await exportText(store));
   expect(await exportText(copy)).toContain('"confirm":{"title":"Sure?"');
-  await setSchema(store, 6);
-  const { chat } = await startChat({ store: storeOver(store, {}), clock });
-  const message = {
-    target: { conversationId: id },
-    text: 'Go?',
-    clientMessageId: 'old',
-    knownSeq: undefined,
-  };
-  const sending = chat.messages.send(bot, { ...message, content: { type: 'buttons', buttons: [asking] } });
-  await expect(sending).rejects.toMatchObject({ reason: 'UPGRADE_UNFINISHED' });
 });

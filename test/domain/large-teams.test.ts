@@ -16,7 +16,7 @@ const operator = { kind: 'operator', name: 'root' } as const;
 
 /** Zoe is the last member of `@day`. Ben is in the group, but in no team. */
 async function start(size: number, store: Store = new MemoryStore(), push?: WebPush) {
-  await setSchema(store, 6);
+  await setSchema(store, 8);
   const { chat, join } = await startChat({ store, ...(push && { push }) });
   const [ann, ben, zoe] = [await join('ann'), await join('ben'), await join('zoe')];
   const { id } = await chat.groups.create(ann, groupOf({ usernames: ['ben'] }));

@@ -1,9 +1,7 @@
 import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { SmtpMail } from '../../src/adapters/smtp/smtp-mail.js';
-import { tables } from '../../src/chat/tables/tables.js';
 import type { ChatOptions } from '../../src/features/create-chat.js';
-import { mailTables } from '../../src/features/messaging/notifications/email/mail-tables.js';
 import type { OAuth2Secrets, MailServer as Stored } from '../../src/model/content/mail-server.js';
 import { mailConditions } from '../../src/operations/health/mail-conditions.js';
 import { backupOf, restoreText, storeInFolder } from '../testkit/data/backup.js';
@@ -12,7 +10,6 @@ import { actorOf, joinAs, operator, reasonOf } from '../testkit/domain/admin.js'
 import { startChat } from '../testkit/domain/test-chat.js';
 import { MailServer } from '../testkit/external/mail-server.js';
 import { startTokenEndpoint } from '../testkit/external/token-endpoint.js';
-import { MemoryStore } from '../testkit/store/memory-store.js';
 
 const secret = 'smtp-secret';
 const openMailServer: NonNullable<ChatOptions['openMailServer']> = (login) => new SmtpMail(login);
@@ -240,21 +237,3 @@ it('refuses OAuth2 settings that are incomplete or would expose a secret', async
   expect((await chat.mailServers.get(owner)).server).toBeUndefined();
 });
 
-it('writes only what older nodes can read, until the upgrade is finished', async () => {
-  const { server } = await world();
-  const store = new MemoryStore();
-  const value = tables.schema.encode({ version: 7 });
-  await store.commit({ checks: [], writes: [{ type: 'put', key: tables.schema.key(), value }] });
-  const { mailServers } = (await startChat({ store })).chat;
-  const oauth2 = { ...server, tokenUrl: 'https://id.example/token', clientId: 'app' };
-  expect(await reasonOf(mailServers.set(operator, oauth2, '', { clientSecret: secret }))).toBe(
-    'UPGRADE_UNFINISHED',
-  );
-  expect(await reasonOf(mailServers.set(operator, server, secret))).toBe('none');
-  const records = [
-    mailTables.server.encode(server),
-    mailTables.serverPassword.encode({ login: '', password: secret, refreshToken: undefined }),
-  ];
-  // A record's version follows the header of its array.
-  expect(records.map((bytes) => bytes[1])).toEqual([1, 1]);
-});

@@ -1,11 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
-import { readRows } from '../../src/chat/store-access/read-rows.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
-import { transact } from '../../src/chat/store-access/transaction.js';
-import { partitions } from '../../src/chat/tables/partitions.js';
-import { tables } from '../../src/chat/tables/tables.js';
-import { maintenanceTables } from '../../src/features/workspace/maintenance/tables.js';
 import { StoreError } from '../../src/storage/kv/store-error.js';
 import { startChat } from '../testkit/domain/test-chat.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
@@ -54,14 +49,3 @@ it('is not prolonged by a clock that is set back, or by a store that cannot be r
   expect(own.current.size).toBe(0);
 });
 
-it('works while 0.4.0 may use the store, whose backups must not meet an unknown row', async () => {
-  const store = new MemoryStore();
-  await transact(store, (tx) => tx.put(tables.schema.at(), { version: 6 }));
-  const { chat } = await startChat({ store });
-  await chat.maintenance.begin('root', 'beta', minute);
-  expect([...chat.maintenance.current.keys()]).toEqual(['beta']);
-  expect(maintenanceTables.maintenance.options.key.partition).toBe(partitions.store);
-  expect(await readRows(store, tables.log.range())).toMatchObject([
-    { record: { action: 'maintenance.begin' } },
-  ]);
-});

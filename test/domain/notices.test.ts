@@ -21,7 +21,7 @@ import { storeOver } from '../testkit/store/store-over.js';
 const minute = 60_000;
 
 /** Ann owns the channel, and has a phone and an address. Only the test runs rounds. */
-async function start(schema?: number) {
+async function start() {
   const pushes: (PushPayload & { readonly endpoint: string })[] = [];
   const emails: Email[] = [];
   const services = { push: new Map<string, PushOutcome>(), mail: Promise.resolve<MailResult>('accepted') };
@@ -42,7 +42,7 @@ async function start(schema?: number) {
   };
   const pages = () => ['https://chat.example'];
   const options = { push, mail: { service: { send, close: () => undefined }, pages, patience: hour } };
-  const world = await startUrgent(options, schema);
+  const world = await startUrgent(options);
   const { chat, clock, ann, id } = world;
   const addPhone = async (person: Caller, endpoint: string) =>
     chat.push.subscribe(person, {
@@ -232,15 +232,3 @@ it('waits for the end of quiet hours, unless urgent messages come through them',
   expect(pushes.map(({ notice }) => notice?.kind)).toEqual(['page-unreached', 'step-emptied']);
 });
 
-it('only sends notices while older nodes use the store', async () => {
-  const { chat, store, ann, dan, event, pushes, emails, conditions } = await start(6);
-  expect(await chat.notices.tell([dan.accountId], event)).toBe(false);
-  expect(conditions()).toEqual(['PAGE_UNNOTICED']);
-  for (const id of ['a', 'b']) expect(await chat.notices.tell([ann.accountId], { ...event, id })).toBe(true);
-  await chat.outbox.round();
-  expect([pushes.length, emails.length, conditions()]).toEqual([1, 1, []]);
-  expect([
-    await store.count(noticeTables.notice.range(ann.accountId)),
-    await store.count(noticeTables.outcome.range()),
-  ]).toEqual([0, 0]);
-});

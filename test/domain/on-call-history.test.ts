@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { ChatError } from '../../src/chat/errors/chat-error.js';
-import { newestSchema, raiseSchema } from '../../src/chat/store-access/schema.js';
 import { transact } from '../../src/chat/store-access/transaction.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import { onCallTables } from '../../src/features/paging/on-call/tables.js';
@@ -12,7 +11,6 @@ import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { operator } from '../testkit/domain/admin.js';
 import { password, startChat } from '../testkit/domain/test-chat.js';
 import { expectRefusal, hour } from '../testkit/domain/urgent-group.js';
-import { setSchema } from '../testkit/store/set-schema.js';
 
 const day = 24 * hour;
 /** Monday, 09:00 in Berlin. The clock starts on the Tuesday evening after it. */
@@ -25,9 +23,8 @@ const withPeople = (...people: string[]): ScheduleSettings => ({
 });
 
 /** Ann is on call. No job runs, except in `watch`. */
-async function start(schema = newestSchema) {
+async function start() {
   const { store, folder } = await storeInFolder();
-  await setSchema(store, schema);
   const { chat, clock, join } = await startChat({ store, isMyTurn: () => false });
   const people = { ann: await join('ann'), ben: await join('ben'), cat: await join('cat') };
   const { views, schedules } = chat.onCall;
@@ -262,27 +259,6 @@ it('has the past, the plan and all options in backups and exports', async () => 
   }
 });
 
-it('writes only what 0.5.0 reads while an upgrade is held', async () => {
-  const { store, views, overrides, clock, who, edit, watch, pastRows } = await start(7);
-  const shift = { username: 'cat', start: 0, end: clock.now + hour };
-  for (const attempt of [
-    async () => edit(withPeople('cat'), { effectiveTime: clock.now + day }),
-    async () => edit(withPeople('ops')),
-    async () => views.preview(operator, { ...primary, layers: [{ ...layer, alongside: true }] }),
-    async () => overrides.add(operator, 'primary', { ...shift, replaces: 'ann' }),
-  ])
-    await expectRefusal(attempt(), 'UPGRADE_UNFINISHED');
-  await edit(withPeople('ben'));
-  await overrides.add(operator, 'primary', shift);
-  await watch();
-  const { results } = await store.read([tables.schedule.range(), tables.override.range()]);
-  // A record begins with the header of an array, and its version.
-  expect(results.flat().map(({ value }) => value[1])).toEqual([1, 1]);
-  expect([await pastRows(), await store.count(onCallTables.seenRoster.range())]).toEqual([0, 0]);
-  await raiseSchema(store);
-  await edit(primary);
-  expect(await who(clock.now - 1)).toBe('ben');
-});
 
 const name = fc.constantFrom('ann', 'ben', 'cat');
 const hours = (max: number) => fc.nat(max).map((n) => n * hour);

@@ -7,21 +7,16 @@ import { startChat } from '../testkit/domain/test-chat.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 import { setSchema } from '../testkit/store/set-schema.js';
 
-async function startAt(schema: number) {
+async function start() {
   const store = new MemoryStore();
-  await setSchema(store, schema);
+  await setSchema(store, 8);
   const { chat, clock, join } = await startChat({ store });
   return { chat, store, clock, sessions: chat.sessions, ann: await join('ann') };
 }
 
-it('is refused while an older node can run', async () => {
-  const { sessions, ann } = await startAt(7);
-  expect(await reasonOf(sessions.opening.openOnCallToken(ann, 'ci'))).toBe('UPGRADE_UNFINISHED');
-  expect(await sessions.list(ann)).toHaveLength(1);
-});
 
 it('stays restricted when its row is written again, and ends with the other devices', async () => {
-  const { store, clock, sessions, ann } = await startAt(8);
+  const { store, clock, sessions, ann } = await start();
   const { token, session } = await sessions.opening.openOnCallToken(ann, 'ci');
   await sessions.mark(ann.accountId, { silenced: true, guest: false });
   clock.now += lifetime / 2;
@@ -36,7 +31,7 @@ it('stays restricted when its row is written again, and ends with the other devi
 });
 
 it('is recorded in the audit log', async () => {
-  const { chat, ann } = await startAt(8);
+  const { chat, ann } = await start();
   await chat.onCall.tokens.create(ann, 'ci');
   const { items } = await chat.auditLog.list(operator, {
     username: '',

@@ -14,7 +14,6 @@ import { eachStorm } from '../testkit/runner/storms.js';
 import type { Fate } from '../testkit/store/faulty-store.js';
 import { FaultyStore } from '../testkit/store/faulty-store.js';
 import { MemoryStore, unevenly } from '../testkit/store/memory-store.js';
-import { setSchema } from '../testkit/store/set-schema.js';
 import { storeOver } from '../testkit/store/store-over.js';
 
 type Around = (store: Store, node: number) => Store;
@@ -25,9 +24,9 @@ async function turns(count: number) {
 }
 
 /** A writer and two nodes that forward to it, with a group of ann and ben. Its second message is ann's. */
-async function startNodes({ schema, around = (store) => store }: { schema?: number; around?: Around } = {}) {
+async function startNodes({ around = (store) => store }: { around?: Around } = {}) {
   const store = new MemoryStore();
-  await (schema ? setSchema(store, schema) : raiseSchema(store));
+  await raiseSchema(store);
   const clock = { now: 1_700_000_000_000 };
   const start = async (node: number) => {
     const link = new WriterLink();
@@ -202,17 +201,6 @@ describe('in a healthy cluster', () => {
     expect(new Set((await Promise.all(sends)).map(({ seq }) => seq)).size).toBe(1_401);
   });
 
-  it('nothing is forwarded until the schema allows it', async () => {
-    const { store, clock, one, ben, id } = await startNodes({ schema: 5 });
-    await write(one.chat, ben, id, 'beside older nodes');
-    expect(one.link.outcomes).toEqual([]);
-    await raiseSchema(store);
-    clock.now += 2_000;
-    await eventually('it forwards', async () => {
-      await write(one.chat, ben, id, 'after the upgrade');
-      return one.link.outcomes.includes('done');
-    });
-  });
 });
 
 describe('an operation that reaches the writer late', () => {

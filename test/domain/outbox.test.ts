@@ -35,14 +35,14 @@ async function start(kinds: readonly ContactKind[], schema?: number) {
   return { ...world, providers, tell, round, paged, rows };
 }
 
-it.each([7, 8])(
+it.each([8, 9])(
   'retries an urgent notice by SMS and call after its push has arrived, at schema %i',
   async (schema) => {
     const { providers, outside, tell, round, paged, rows } = await start(['sms', 'voice'], schema);
     providers.failures.set('sms', down).set('voice', down);
     await tell();
     for (let i = 0; i < 5; i += 1) await round(5 * minute);
-    expect([paged(), await rows()]).toEqual(['', schema === 8 ? 3 : 0]);
+    expect([paged(), await rows()]).toEqual(['', 3]);
     providers.failures.clear();
     providers.states.set('sms', { status: 'delivered' }).set('voice', { status: 'delivered' });
     for (let i = 0; i < 3; i += 1) await round(5 * minute);

@@ -225,14 +225,6 @@ it('does not wait for its next round when many packed messages change', async ()
   });
 });
 
-it('packs nothing while older nodes may run', async () => {
-  const { store, ann, chat, id, another } = await start();
-  await sendMany(chat, [ann], id, 20);
-  const value = tables.schema.encode({ version: 3 });
-  await store.commit({ checks: [], writes: [{ type: 'put', key: tables.schema.key(), value }] });
-  await (await another(storeOver(store, {}))).packer.survey();
-  expect(await inStore(store, id)).toBe(21);
-});
 
 it('refuses a page whose pack is out of reach, and goes on with everything else', async () => {
   const { chat, store, contents, ann, ben, id, another } = await start();

@@ -19,7 +19,6 @@ import { MockTwilio } from '../testkit/external/twilio.js';
 import { UrlReceiver } from '../testkit/external/url-receiver.js';
 import { openPorts } from '../testkit/server/chat-ports.js';
 import { never, pageOf } from '../testkit/server/paging-node.js';
-import { setSchema } from '../testkit/store/set-schema.js';
 
 const blank: ProviderSettings = { url: '', account: '', sender: '', sms: true, voice: true };
 
@@ -281,10 +280,3 @@ it('leaves the secret to the operator when secrets are rotated', async () => {
   expect(await addPushover()).toBe('none');
 });
 
-it('is refused while an upgrade is on hold', async () => {
-  const store = await openStore();
-  await setSchema(store, 7);
-  const { chat, paging } = await startNode(store);
-  const change = chat.providerStore.set(operator, 'ntfy', { ...blank, url: 'http://127.0.0.1' });
-  expect([await reasonOf(change), paging.kinds]).toEqual(['UPGRADE_UNFINISHED', []]);
-});

@@ -1,13 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { pagerDutyEvent } from '../../src/features/integrations/webhooks/formats/pagerduty-event.js';
 import type { WebhookRequest } from '../../src/features/integrations/webhooks/webhooks.js';
-import { tables } from '../../src/chat/tables/tables.js';
 import { alertTables } from '../../src/features/paging/alerts/tables.js';
 import { hour, minute, startBotWorld, titled } from '../testkit/domain/bots.js';
-import { groupOf } from '../testkit/domain/group-requests.js';
 import { startChat } from '../testkit/domain/test-chat.js';
 import { dyingAfter } from '../testkit/store/faulty-store.js';
-import { MemoryStore } from '../testkit/store/memory-store.js';
 
 /** No node runs the job of escalations. */
 const isMyTurn = () => false;
@@ -148,20 +145,6 @@ describe('an urgent webhook', () => {
     expect(await states()).toEqual(['acknowledged', 'acknowledged', 'open']);
   });
 
-  it('is refused while a node may run the last release', async () => {
-    const store = new MemoryStore();
-    const value = tables.schema.encode({ version: 6 });
-    await store.commit({ checks: [], writes: [{ type: 'put', key: tables.schema.key(), value }] });
-    const { chat, join } = await startChat({ store });
-    const ann = await join('ann');
-    const named = { conversationId: (await chat.groups.create(ann, groupOf({}))).id, name: 'alerts' };
-    await chat.bots.create(ann, named);
-    await expect(
-      chat.bots.createToken(ann, { ...named, scope: 'post', label: '', urgent: true }),
-    ).rejects.toMatchObject({
-      reason: 'UPGRADE_UNFINISHED',
-    });
-  });
 });
 
 it('a webhook for urgent alerts tells the channel once that other posts do not page', async () => {

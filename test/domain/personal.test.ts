@@ -8,7 +8,7 @@ import type { Chat } from '../../src/features/create-chat.js';
 import { draftEvent } from '../../src/features/messaging/drafts/encode-draft.js';
 import { savedTables } from '../../src/features/messaging/saved-messages/tables.js';
 import { groupOf, write } from '../testkit/domain/group-requests.js';
-import { Subscriber, allPages, login, password, say, startChat } from '../testkit/domain/test-chat.js';
+import { Subscriber, allPages, password, say, startChat } from '../testkit/domain/test-chat.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 
 const kinds = ['direct', 'group'] as const;
@@ -239,15 +239,3 @@ it('keeps at most 1,000 messages, and nothing of a deleted account', async () =>
   expect(results[0]).toEqual([]);
 });
 
-it('waits until every node knows of it', async () => {
-  const { chat, join } = await startChat({ store: new MemoryStore() });
-  await join('ann');
-  const ann = await login(chat, 'ann');
-  const { conversationId, seq } = await say(chat, ann, 'ann', 'a');
-  for (const call of [
-    chat.conversations.markUnread(ann, conversationId),
-    chat.drafts.save(ann, { conversationId, text: 'I', knownVersion: 0 }),
-    chat.saved.save(ann, { conversationId, seq, remove: false }),
-  ])
-    await expect(call).rejects.toMatchObject({ reason: 'UPGRADE_UNFINISHED' });
-});

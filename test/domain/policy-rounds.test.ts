@@ -223,8 +223,8 @@ describe('the next person in a rotation', () => {
 });
 
 describe('a stored policy', () => {
-  async function start(schema?: number) {
-    const all = await startUrgent({}, schema);
+  async function start() {
+    const all = await startUrgent();
     const layers = [{ people: ['cat'], start: '2020-01-06T09:00', turnHours: 24, restrictions: [] }];
     await all.chat.onCall.schedules.create(operator, {
       name: 'primary',
@@ -286,19 +286,4 @@ describe('a stored policy', () => {
     }
   });
 
-  it('takes nothing new while schema 7 is held', async () => {
-    const { chat, setPolicy } = await start(7);
-    for (const policy of [twice, { steps: [next] }, { shared: 'production' }])
-      await expectRefusal(setPolicy(policy), 'UPGRADE_UNFINISHED');
-    await expectRefusal(
-      chat.sharedPolicies.set(operator, { ...twice, name: 'production', owners: [] }, 0),
-      'UPGRADE_UNFINISHED',
-    );
-    expect(await chat.sharedPolicies.list(operator)).toEqual([]);
-    expect(await setPolicy({ steps: [catNow], repeats: 0, shared: '' })).toEqual({
-      senders: 'members',
-      repeatSeconds: 120,
-      steps: [catNow],
-    });
-  });
 });

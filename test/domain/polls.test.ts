@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
-import { unpack } from 'msgpackr';
 import { expect, it } from 'vitest';
 import type { Caller, Message } from '../../src/chat/context/types.js';
 import { tables } from '../../src/chat/tables/tables.js';
-import { raiseSchema } from '../../src/chat/store-access/schema.js';
+import { textWith } from '../../src/model/content/fallback.js';
+import { transact } from '../../src/chat/store-access/transaction.js';
 import type { ContentInput, PollInput } from '../../src/model/content/content.js';
 import { bodyOf, exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { uploadTo } from '../testkit/domain/files.js';
@@ -35,12 +35,8 @@ async function expectRefusal(request: Promise<unknown>, reason: string): Promise
 }
 
 /** Ben has sent this to Ann's group. */
-async function start(first: ContentInput | string = days, version = 6) {
+async function start(first: ContentInput | string = days) {
   const [store, blobs] = [new MemoryStore(), new MemoryContents()];
-  await store.commit({
-    checks: [],
-    writes: [{ type: 'put', key: tables.schema.key(), value: tables.schema.encode({ version }) }],
-  });
   const { chat, join, clock } = await startChat({ store, ...packing(blobs) });
   const [ann, ben, cat] = [await join('ann'), await join('ben'), await join('cat')];
   const { id } = await chat.groups.create(ann, groupOf({ usernames: ['ben', 'cat'] }));
@@ -224,23 +220,18 @@ it('a resumed stream and the list of pins have the votes, edits and closing', as
   }
 });
 
-it('before schema 6 only the old forms are stored, and they can be edited and closed afterwards', async () => {
-  const { chat, store, ann, ben, id, place, send, edit, vote, react, seenBy } = await start('soon a poll', 5);
+it('a poll that version 0.3 stored as a text can be edited and closed', async () => {
+  const { chat, store, ann, ben, id, place, edit, vote, react, seenBy } = await start('soon a poll');
   // The rows that version 0.3 permits: two votes on a single choice, and a number without an option.
   for (const emoji of ['1️⃣', '2️⃣', '4️⃣']) await react(ann, emoji);
+  await react(ben, '2️⃣');
   const single = { ...days, single: true };
-  await edit(single);
-  await vote(ben, 2);
-  await edit({ ...single, options: [mon, wed, { text: 'Sat' }] });
-  expect(summary(await send(days))).toBe('1 Mon 0, 2 Wed 0, 3 Fri 0');
+  await transact(store, async (tx) => {
+    const row = await tx.readRow(tables.message.at(id, place.seq));
+    const text = textWith({ ...single, options: [mon, wed, { text: 'Sat' }] }, '');
+    if (row) tx.put(row, { ...row.record, text });
+  });
   const moved = { ...single, options: [wed, mon, { text: 'Sun' }] };
-  await expectRefusal(edit(moved), 'UPGRADE_UNFINISHED');
-  await expectRefusal(chat.changes.closePoll(ben, place), 'UPGRADE_UNFINISHED');
-  const { results } = await store.read([tables.message.range(id), tables.annotation.range(id)]);
-  expect(results.map((rows) => Math.max(...rows.map(({ value }) => (unpack(value) as [number])[0])))).toEqual(
-    [3, 1],
-  );
-  await raiseSchema(store);
   await edit(moved);
   expect(await seenBy(ann)).toBe('2 Wed 2*, 1 Mon 1*, 5 Sun 0');
   await vote(ann, 1);

@@ -2,11 +2,8 @@ import { expect, it } from 'vitest';
 import { partitions } from '../../src/chat/tables/partitions.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import { backupOf, restoreText, storeInFolder } from '../testkit/data/backup.js';
-import { operator } from '../testkit/domain/admin.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { Subscriber, login, password, startChat } from '../testkit/domain/test-chat.js';
-import { MemoryStore } from '../testkit/store/memory-store.js';
-import { setSchema } from '../testkit/store/set-schema.js';
 
 it('tells other devices of a layout, copies it with the data, and erases it with the account', async () => {
   const { store, folder } = await storeInFolder();
@@ -33,30 +30,10 @@ it('tells other devices of a layout, copies it with the data, and erases it with
   await expect.poll(async () => store.count(partitions.user.of(ben.accountId))).toBe(0);
 });
 
-it('stores no layout before schema 6', async () => {
-  const store = new MemoryStore();
-  await setSchema(store, 5);
-  const { chat, join } = await startChat({ store });
-  const ann = await join('ann');
-  await expect(chat.preferences.setLayout(ann, 'team')).rejects.toMatchObject({
-    reason: 'UPGRADE_UNFINISHED',
-  });
-  expect(await chat.preferences.get(ann)).toEqual({});
-});
 
-it('stores the Standard layout only with schema 7, and exports it', async () => {
-  const store = new MemoryStore();
-  await setSchema(store, 6);
-  const { chat, join } = await startChat({ store });
-  await chat.setup.initializeIfNew();
-  expect(await chat.setup.info()).toEqual({ defaultLayout: 'bubbles' });
-  const ann = await join('ann');
-  const unfinished = { reason: 'UPGRADE_UNFINISHED' };
-  await expect(chat.preferences.setLayout(ann, 'standard')).rejects.toMatchObject(unfinished);
-  await expect(chat.setup.update(operator, { defaultLayout: 'standard' })).rejects.toMatchObject(unfinished);
-  await chat.preferences.setLayout(ann, 'team');
-
-  await raiseSchema(store);
+it('keeps the Standard layout in an export', async () => {
+const { chat, store, join } = await startChat();
+const ann = await join('ann');
   await chat.preferences.setLayout(ann, 'standard');
   const [text, imported] = [await exportText(store), await openStore()];
   await importText(imported, text);

@@ -1,4 +1,3 @@
-import { unpack } from 'msgpackr';
 import { expect, it } from 'vitest';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import { transact } from '../../src/chat/store-access/transaction.js';
@@ -82,22 +81,6 @@ it('a device fills in the time zone only once, and never one that is hidden', as
   expect(await offer('Europe/Berlin')).toBeUndefined();
 });
 
-it('stores nothing that 0.4.0 cannot read while the upgrade is unfinished', async () => {
-  const store = new MemoryStore();
-  await transact(store, (tx) => tx.put(tables.schema.at(), { version: 6 }));
-  const { chat, ann, clock, stored } = await start(store);
-  for (const change of [
-    { title: 'Designer' },
-    { timeZone: 'UTC' },
-    { timeZone: '' },
-    { status: 'Away', statusExpireTime: clock.now + hour },
-  ])
-    await expect(chat.profiles.set(ann, change)).rejects.toMatchObject({ reason: 'UPGRADE_UNFINISHED' });
-  await chat.profiles.set(ann, { status: 'Away', title: '', defaultTimeZone: 'UTC' });
-  const { value = new Uint8Array() } = (await stored()) ?? {};
-  expect(tables.account.decode(value)).toMatchObject({ status: 'Away', timeZone: '' });
-  expect(unpack(value)).toHaveProperty('0', 3);
-});
 
 it("a guest sees nobody else's title, time zone or teams", async () => {
   const { chat, ann, join } = await startUpgraded();

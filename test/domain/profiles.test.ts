@@ -93,15 +93,6 @@ describe('a profile', () => {
     }
   });
 
-  it('waits until every server knows profiles', async () => {
-    const { chat, join, store } = await startChat({ store: new MemoryStore() });
-    const ann = await join('ann');
-    const waits = refusal('UPGRADE_UNFINISHED');
-    await expect(chat.profiles.set(ann, { status: 'here' })).rejects.toMatchObject(waits);
-    expect(await chat.profiles.get([ann.accountId])).toMatchObject([{ username: 'ann', displayName: '' }]);
-    await raiseSchema(store);
-    expect(await chat.profiles.set(ann, { status: 'here' })).toMatchObject({ status: 'here' });
-  });
 
   it('is gone with the account, also from a deletion that was begun only', async () => {
     const { chat, join, store } = await startPeople();

@@ -19,7 +19,7 @@ async function world(options: Parameters<typeof startPaging>[0] = {}) {
   return { ...all, bot, alert, pushes, heard, untold };
 }
 
-it.each([7, 8])('tells the people who were paged or took the alert, quietly (schema %i)', async (schema) => {
+it.each([8, 9])('tells the people who were paged or took the alert, quietly (schema %i)', async (schema) => {
   const providers = new FakeProviders();
   const { chat, bot, cat, dan, alert, settle, pushes, heard, untold } = await world({
     schema,

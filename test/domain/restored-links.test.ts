@@ -88,15 +88,15 @@ it('a restore ends every link and maintenance window, keeps bot tokens, and says
 
 it('a backup of 0.4.0 keeps its links, and the operator is told', async () => {
   const { store } = await storeInFolder();
-  await setSchema(store, 6);
   const { chat } = await startChat({ store });
   const { code } = await chat.invitations.create(operator, {
     role: 'member',
     maxUses: 1,
     expireTime: undefined,
-  });
-  const { copy, checked } = await restored(store);
-  const next = (await startChat({ store: copy })).chat;
+});
+await setSchema(store, 6);
+const { copy, checked } = await restored(store);
+const next = (await startChat({ store: copy })).chat;
   expect(await reasonOf(next.accounts.create({ username: 'eve', password, invitation: code }))).toBe('none');
   expect(restoreNotes(checked.header, checked.revocable, false).lines).toEqual([
     expect.stringContaining('repeat any later changes to them: 1 workspace invitation.'),

@@ -15,9 +15,9 @@ import { restoredCopy } from '../testkit/models/pack-twins.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 import { setSchema } from '../testkit/store/set-schema.js';
 
-async function start(schema = 6, options: ChatOptions = {}) {
+async function start(options: ChatOptions = {}) {
   const store = new MemoryStore();
-  await setSchema(store, schema);
+  await setSchema(store, 8);
   const { chat, join } = await startChat({ store, ...options });
   const [first, second] = [await join('ann'), await join('ben')];
   const id = await newGroup(chat, first, ['ben']);
@@ -34,8 +34,8 @@ async function readThreads(ann: ThreadCalls, ben: ThreadCalls, count = 18): Prom
   }
 }
 
-it('merges positions once all nodes can read them, and changes nothing that people see', async () => {
-  const { store, chat, id, ann, ben } = await start(5);
+it('merges positions, and changes nothing that people see', async () => {
+  const { store, chat, id, ann, ben } = await start();
   await readThreads(ann, ben, 4);
   await sendMany(chat, [ann.caller], id, 4_060);
   await readThreads(ann, ben);
@@ -56,9 +56,7 @@ it('merges positions once all nodes can read them, and changes nothing that peop
         tables.mergedPositions.range(accountId, id),
       ].map((range) => store.count(range)),
     );
-  await chat.rowMerger.round();
   expect(await rows()).toEqual([22, 0]);
-  await setSchema(store, 6);
   await chat.rowMerger.round();
   expect(await rows()).toEqual([0, 2]);
   expect(await seen()).toEqual(before);
@@ -71,7 +69,7 @@ it('merges positions once all nodes can read them, and changes nothing that peop
 });
 
 it('merges by itself on a started node', async () => {
-  const { store, id, ann, ben } = await start(6, packing(new MemoryContents(), { interval: 20, poll: 20 }));
+  const { store, id, ann, ben } = await start( packing(new MemoryContents(), { interval: 20, poll: 20 }));
   await readThreads(ann, ben);
   await eventually(
     'a row is merged',
@@ -80,7 +78,7 @@ it('merges by itself on a started node', async () => {
 });
 
 it('counts the news of packed threads without any pack file', async () => {
-  const { store, chat, id, ann, ben } = await start(6, packing(new MemoryContents()));
+  const { store, chat, id, ann, ben } = await start( packing(new MemoryContents()));
   await readThreads(ann, ben);
   await sendMany(chat, [ann.caller], id, 300);
   await ben.readConversation(355);
@@ -95,7 +93,7 @@ it('counts the news of packed threads without any pack file', async () => {
 });
 
 it('packs and merges only rows that it has asked to have confirmed', async () => {
-  const { store, chat, id, ann, ben } = await start(7, packing(new MemoryContents()));
+  const { store, chat, id, ann, ben } = await start( packing(new MemoryContents()));
   await readThreads(ann, ben);
   await sendMany(chat, [ann.caller], id, 300);
   const read = store.read.bind(store);

@@ -372,15 +372,10 @@ it('refuses past times, bad ids and a message too many', async () => {
 
 const uuid = '3f9a1c07-b2e4-4c1d-9a55-0e6f7d8c9b1a';
 
-it('refuses a UUID only while a node may be too old to cancel it', async () => {
-  const store = new MemoryStore();
-  const value = tables.schema.encode({ version: 5 });
-  await store.commit({ checks: [], writes: [{ type: 'put', key: tables.schema.key(), value }] });
-  const { chat, clock, join } = await startChat({ store, isMyTurn });
+it('cancels a message whose ID is a UUID', async () => {
+const { chat, clock, join } = await startChat({ isMyTurn });
   const ann = await join('ann');
   const request = { id: uuid, target: { username: 'ann' }, text: 'hi', sendTime: clock.now + hour };
-  await expect(chat.scheduled.schedule(ann, request)).rejects.toMatchObject({ reason: 'UPGRADE_UNFINISHED' });
-  await raiseSchema(store);
   await chat.scheduled.schedule(ann, request);
   expect(await chat.scheduled.cancel(ann, uuid)).toBe(true);
 });

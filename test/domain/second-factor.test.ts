@@ -5,7 +5,6 @@ import type { SecondStepResponse } from '../../src/chat/auth/second-factor/secon
 import type { Caller } from '../../src/chat/context/types.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import { readRow } from '../../src/chat/store-access/read-rows.js';
-import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import { transact } from '../../src/chat/store-access/transaction.js';
 import type { Chat } from '../../src/features/create-chat.js';
 import type { Store } from '../../src/storage/kv/store.js';
@@ -15,8 +14,6 @@ import { login, password, startChat } from '../testkit/domain/test-chat.js';
 import type { TestClock } from '../testkit/domain/test-chat.js';
 import { appCode } from '../testkit/external/authenticator-app.js';
 import { SoftPasskey } from '../testkit/external/soft-passkey.js';
-import { MemoryStore } from '../testkit/store/memory-store.js';
-import { setSchema } from '../testkit/store/set-schema.js';
 
 const minute = 60_000;
 const day = 24 * 60 * minute;
@@ -113,16 +110,6 @@ it('stores at most 20 tickets, only after a right password, and deletes expired 
   expect(await stored()).toBe(0);
 });
 
-it('stores no ticket before schema 7, and refuses such tickets afterwards', async () => {
-  const store = new MemoryStore();
-  await setSchema(store, 6);
-  const { chat, other, ann, code, recoveryCodes, attempt } = await world(store);
-  const { ticket } = await stepOf(attempt({}));
-  expect(await store.count(tables.loginTicket.range(ann.accountId))).toBe(0);
-  expect(await reasonOf(redeem(other, ticket, code()))).toBe('done');
-  await raiseSchema(store);
-  expect(await reasonOf(redeem(chat, ticket, recoveryCodes[0] ?? ''))).toBe('LOGIN_TOO_OLD');
-});
 
 it('a ticket ends with the password', async () => {
   const { chat, ann, code, attempt } = await world();

@@ -11,7 +11,7 @@ import { decodeSideBlock, encodeSideBlock } from '../../src/chat/packs/side-bloc
 import { partitions } from '../../src/chat/tables/partitions.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import { readRange } from '../../src/chat/store-access/read-all.js';
-import { raiseSchema } from '../../src/chat/store-access/schema.js';
+import { PackWriter } from '../../src/chat/packs/pack-writer.js';
 import { pushTables } from '../../src/features/messaging/notifications/push/push-tables.js';
 import { decodeKey } from '../../src/storage/kv/key-codec.js';
 import type { Key, ReadRequest, Store, Write } from '../../src/storage/kv/store.js';
@@ -45,9 +45,8 @@ async function partsIn(store: Store, request: ReadRequest, part: number) {
 }
 
 /** A group whose old messages have an edit, a reaction, a mention and a thread that Ben has not read. */
-async function startGroup(schema: number) {
+async function startGroup() {
   const [store, contents] = [new MemoryStore(), new MemoryContents()];
-  await writeAll(store, [put(tables.schema.key(), tables.schema.encode({ version: schema }))]);
   const { chat, join, clock } = await startChat({ store, ...packing(contents, { keep: 128 }) });
   const [ann, ben] = [await join('ann'), await join('ben')];
   const conversationId = await newGroup(chat, ann, ['ben']);
@@ -68,19 +67,18 @@ async function startGroup(schema: number) {
   return { store, contents, chat, ann, ben, conversationId, seq, send, another };
 }
 
-it('packs only messages under schema 5, and the rows beside them once the schema has risen', async () => {
-  const { store, chat, ben, conversationId, another } = await startGroup(5);
-  const [history, rows] = [
-    await historyOf(chat, ben, conversationId),
-    await sideRowsInStore(store, conversationId),
-  ];
+it('adds the side rows to packs of version 0.3, which have only messages', async () => {
+  const { store, chat, ben, conversationId, another } = await startGroup();
+  const history = await historyOf(chat, ben, conversationId);
+  const writePack = Reflect.get(PackWriter.prototype, 'write');
+const withoutSideRows = vi.spyOn(PackWriter.prototype, 'write');
+  withoutSideRows.mockImplementation(async function (this: PackWriter, id, number, upTo) {
+    return writePack.call(this, id, number, upTo);
+  });
   await chat.packer.survey();
-  const kinds = (await readRange(store, partitions.conversation.of(conversationId))).map(({ key }) =>
-    String(decodeKey(key)[2]),
-  );
-  expect(kinds.filter((kind) => kind.startsWith('l'))).toEqual(['lp']);
-  expect(await sideRowsInStore(store, conversationId)).toBe(rows);
-  await raiseSchema(store);
+  withoutSideRows.mockRestore();
+  expect(await store.count(packTables.pack.range(conversationId))).toBeGreaterThan(0);
+  expect(await sideRowsInStore(store, conversationId)).toBeGreaterThan(0);
   await chat.packer.survey();
   expect(await sideRowsInStore(store, conversationId)).toBe(0);
   expect(await historyOf(await another(), ben, conversationId)).toEqual(history);
@@ -90,7 +88,7 @@ it('packs only messages under schema 5, and the rows beside them once the schema
 });
 
 it('counts unread replies in old threads, finds their followers and shows recent pages without any file', async () => {
-  const { store, chat, ben, conversationId, seq, send, another } = await startGroup(6);
+  const { store, chat, ben, conversationId, seq, send, another } = await startGroup();
   const page = { pageSize: 20, pageToken: '' };
   const view = async (own: typeof chat) => [
     await own.conversations.list(ben, { ...page, kinds: ['group'] }),
@@ -112,7 +110,7 @@ it('counts unread replies in old threads, finds their followers and shows recent
 });
 
 it('removes the earlier texts of a deleted message from its pack, and all rows of a deleted group', async () => {
-  const { store, contents, chat, ann, conversationId, seq } = await startGroup(6);
+  const { store, contents, chat, ann, conversationId, seq } = await startGroup();
   await chat.packer.survey();
   expect(await packedText(store, contents, conversationId)).toContain('firstdraft');
   await chat.messages.delete(ann, { conversationId, seqs: [seq], forEveryone: true });

@@ -2,19 +2,16 @@ import { randomBytes } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { SignedTokens } from '../../src/chat/auth/secrets/signed-tokens.js';
 import { tables } from '../../src/chat/tables/tables.js';
-import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import { StoreError } from '../../src/storage/kv/store-error.js';
 import type { Store } from '../../src/storage/kv/store.js';
 import { plainHasher, silentLogger } from '../testkit/domain/test-chat.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
-import { setSchema } from '../testkit/store/set-schema.js';
 import { storeOver } from '../testkit/store/store-over.js';
 
 const day = 86_400_000;
 
-async function start(schema: number) {
+async function start() {
   const inner = new MemoryStore();
-  await setSchema(inner, schema);
   const world = { now: 1_700_000_000_000, isConfirmed: true, isDown: false };
   // A full store, which accepts only what may use the reserve.
   const store: Store = storeOver(inner, {
@@ -31,7 +28,7 @@ async function start(schema: number) {
 }
 
 it('accepts a token on every node, for its purpose and with its own signature only', async () => {
-  const { node } = await start(7);
+  const { node } = await start();
   const signer = node();
   const [token, other] = await Promise.all([signer.seal('file', ['a']), signer.seal('file', ['b'])]);
   expect(await node().open('file', token)).toEqual(['a']);
@@ -41,18 +38,14 @@ it('accepts a token on every node, for its purpose and with its own signature on
     expect(await node().open('file', forged)).toBeUndefined();
 });
 
-it('writes the old form and no key before schema 7, and refuses that form afterwards', async () => {
-  const { store, node, keyCount } = await start(6);
-  const tokens = node();
+it('refuses a token that is sealed but not signed', async () => {
+  const tokens = (await start()).node();
   const token = await tokens.seal('file', ['a']);
-  expect([token.split('.').length, await keyCount()]).toEqual([2, 0]);
-  expect(await tokens.open('file', token)).toEqual(['a']);
-  await raiseSchema(store);
-  expect(await tokens.open('file', token)).toBeUndefined();
+  expect(await tokens.open('file', token.slice(0, token.lastIndexOf('.')))).toBeUndefined();
 });
 
 it('stores one key a day, keeps it for the longest token, and deletes it by confirmed time', async () => {
-  const { world, node, keyCount } = await start(7);
+  const { world, node, keyCount } = await start();
   const signer = node();
   const [first] = await Promise.all([signer.seal('file', ['a']), signer.seal('file', ['b'])]);
   expect(await keyCount()).toBe(1);
@@ -69,7 +62,7 @@ it('stores one key a day, keeps it for the longest token, and deletes it by conf
 });
 
 it('signs nothing with a key that could not be stored, and tries again', async () => {
-  const { world, node } = await start(7);
+  const { world, node } = await start();
   await node().seal('file', []);
   const signer = node();
   world.isDown = true;
@@ -79,7 +72,7 @@ it('signs nothing with a key that could not be stored, and tries again', async (
 });
 
 it('ends all tokens with the shared secret', async () => {
-  const { store, node } = await start(7);
+  const { store, node } = await start();
   const token = await node().seal('file', ['a']);
   await store.commit({
     reserve: true,

@@ -86,7 +86,7 @@ describe.each(Object.entries(ways))('a person on call from outside the channel, 
   });
 });
 
-it.each([7, 8])(
+it.each([8, 9])(
   'goes on to the next step at once, and pages the outsider once (schema %i)',
   async (schema) => {
     const { chat, eve, providers, outside, setPolicy, send, settle } = await world('invited', schema);

@@ -14,7 +14,6 @@ import { MemoryContents, packedText, packing, sendMany } from '../testkit/domain
 import { Subscriber, login, password, startChat } from '../testkit/domain/test-chat.js';
 import { FaultyStore } from '../testkit/store/faulty-store.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
-import { setSchema } from '../testkit/store/set-schema.js';
 
 const idOf = (number: number) => String(number).padStart(8, '0');
 const notFound = { reason: 'FILE_NOT_FOUND' };
@@ -103,19 +102,13 @@ it('holds the limit when two nodes add at once, but drops no sticker of 0.3', as
   expect(await numbers(chat, ann)).toHaveLength(maxStickers + 1);
 });
 
-it('lets retention delete a sticker among the notes only once it is taken over', async () => {
-  const store = new MemoryStore();
-  await setSchema(store, 5);
-  const { chat, ann, note, send, isDeleted } = await start({
-    store,
-    retention: { first: 1, interval: 5, maxMessages: 1 },
+it('takes over a sticker among the notes before retention deletes it', async () => {
+const { chat, ann, note, send, isDeleted } = await start({
+retention: { first: 1, interval: 5, maxMessages: 1 },
   });
   const [sticker, captioned] = [await note(1), await note(2, 'look')];
   await send(ann, 'ann', { text: 'last' });
   await expect.poll(async () => isDeleted(captioned)).toBe(true);
-  expect(await isDeleted(sticker)).toBe(false);
-  await expect(chat.stickers.list(ann)).rejects.toMatchObject({ reason: 'UPGRADE_UNFINISHED' });
-  await raiseSchema(store);
   await expect.poll(async () => isDeleted(sticker)).toBe(true);
   expect(await numbers(chat, ann)).toEqual([1]);
 });

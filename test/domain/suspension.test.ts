@@ -1,7 +1,5 @@
-import { unpack } from 'msgpackr';
 import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
-import { partitions } from '../../src/chat/tables/partitions.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import { isSuspended } from '../../src/chat/service/suspension.js';
 import { IdentityLinks } from '../../src/features/identity/single-sign-on/identities/identity-links.js';
@@ -72,16 +70,6 @@ it('lists the stored role and the cause, and leaves the link as it is', async ()
   ]);
 });
 
-it('writes nothing that a program with schema 5 cannot read', async () => {
-  const { store, identity, ann, leave, enter, prove } = await withOwners({ schema: 5 });
-  await leave('ann');
-  expect(await isSuspended(store, ann.accountId)).toBe(false);
-  identity.refreshLife = 600;
-  await enter('eve');
-  await prove('eve');
-  const [entries = []] = (await store.read([partitions.signIn.all()])).results;
-  expect(new Set(entries.map(({ value }) => (unpack(value) as number[])[0]))).toEqual(new Set([1]));
-});
 
 it('exports and backups carry a suspension, and deleting the account removes it', async () => {
   const { one, store, ann, leave } = await withOwners();

@@ -43,7 +43,7 @@ it("doesn't count the wait for a relapse as part of a problem", async () => {
   expect(await lines()).toEqual(['🟢 Resolved after 3 minutes: An2 is wrong.']);
 });
 
-it.each([6, 7])('pages for a critical condition until it ends, at schema %i', async (schema) => {
+it.each([8, 9])('pages for a critical condition until it ends, at schema %i', async (schema) => {
   const { announce, lines } = await startAlerts({ schema });
   await announce(critical('A'), warning('B'));
   expect(await lines()).toEqual(['[open] 🔴 Critical: A is wrong.', '🟡 Warning: B is wrong.']);
@@ -290,7 +290,7 @@ it('counts a contact method as a way to reach an owner', async () => {
 
 it('leaves a workspace without accounts empty, and posts once it has an owner', async () => {
   const store = new MemoryStore();
-  await setSchema(store, 7);
+  await setSchema(store, 8);
   const { chat, clock, join, announce, round } = await startAlertNode(store);
   await announce(critical('A'));
   expect(await reasonOf(chat.systemAlerts.open(operator))).toBe('SYSTEM_CHANNEL_NO_OWNER');

@@ -115,7 +115,7 @@ it('reports the end of a condition whose message was deleted', async () => {
 });
 
 it('stays the system channel after an import', async () => {
-  const { store, clock, announce, channelId } = await startAlerts({ schema: 6 });
+  const { store, clock, announce, channelId } = await startAlerts();
   await announce(critical('A'));
   await announce();
   const text = await exportText(store);

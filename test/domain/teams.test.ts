@@ -93,7 +93,7 @@ it('loses a deleted account', async () => {
 
 it('is known at once to a lagging node, which mentions people without a quorum read', async () => {
   const store = new MemoryStore();
-  await setSchema(store, 6);
+  await setSchema(store, 8);
   const { chat, ann, id } = await start({ store });
   const replica = new LaggingReplica(store);
   const lagging = await startChat({ store: new BarrierStore(replica), isMyTurn: () => false });
@@ -116,7 +116,7 @@ it('can be mentioned by a bot', async () => {
 
 it('is not listed or counted as an account, and stays in exported messages after its deletion', async () => {
   const { store, folder } = await storeInFolder();
-  await setSchema(store, 6);
+  await setSchema(store, 8);
   const { chat, ann, id } = await start({ store });
   await write(chat, ann, id, '@oncall');
   await chat.teams.delete(operator, name);
@@ -132,7 +132,7 @@ it('is not listed or counted as an account, and stays in exported messages after
 
 it('survives an export and a backup', async () => {
   const { store, folder } = await storeInFolder();
-  await setSchema(store, 6);
+  await setSchema(store, 8);
   const { chat, ann, id } = await start({ store });
   await write(chat, ann, id, '@oncall');
   const [imported, restored] = [await openStore(), await openStore()];
@@ -145,8 +145,3 @@ it('survives an export and a backup', async () => {
   }
 });
 
-it('waits for schema 6', async () => {
-  const store = new MemoryStore();
-  await setSchema(store, 5);
-  await expect(start({ store })).rejects.toMatchObject({ reason: 'UPGRADE_UNFINISHED' });
-});

@@ -150,32 +150,6 @@ it('refuses what has no place in a thread', async () => {
   ]);
 });
 
-it('writes nothing of threads while an older program may use the store', async () => {
-  const store = new MemoryStore();
-  const schema = {
-    type: 'put',
-    key: tables.schema.key(),
-    value: tables.schema.encode({ version: 3 }),
-  } as const;
-  await store.commit({ checks: [], writes: [schema] });
-  const { chat, join } = await startChat({ store });
-  const caller = await join('ann');
-  const ann = new ThreadCalls(chat, caller, (await chat.groups.create(caller, groupOf())).id);
-  const { seq } = await ann.send('a');
-  const topics = chat.groups.update(caller, { conversationId: ann.id, topics: true });
-  const tries = [
-    ann.answer(seq, 'b'),
-    ann.send('b', { title: 'c' }),
-    ann.follow(seq),
-    ann.move(seq, 0),
-    topics,
-  ];
-  expect(new Set(await Promise.all(tries.map(reasonOf)))).toEqual(new Set(['UPGRADE_UNFINISHED']));
-  await ann.readConversation(seq);
-  const [[entry] = []] = (await store.read([{ key: tables.groupEntry.key(caller.accountId, ann.id) }]))
-    .results;
-  expect([entry?.value[1], (await ann.messages(1)).messages.length]).toEqual([1, 1]);
-});
 
 it('`in:thread` finds answers, also moved ones, and words find titles', async () => {
   const { chat, ann, ben, root } = await world({ search: { index: directIndex() } });

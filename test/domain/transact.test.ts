@@ -2,7 +2,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { ChatError } from '../../src/chat/errors/chat-error.js';
 import { BucketFailure } from '../../src/chat/errors/unreadable-pack.js';
 import { readRow } from '../../src/chat/store-access/read-rows.js';
-import { raiseSchema } from '../../src/chat/store-access/schema.js';
+import { newestSchema, raiseSchema } from '../../src/chat/store-access/schema.js';
 import { transact } from '../../src/chat/store-access/transaction.js';
 import { keyIn } from '../../src/chat/tables/partitions.js';
 import { defineRecord, kinds } from '../../src/chat/tables/record.js';
@@ -94,7 +94,7 @@ it('never repeats a commit of unknown outcome', async () => {
 
 it("writes no row before the store has its table's schema", async () => {
   const store = await open();
-  const row = defineTable({ key: keyIn.user('y'), record, sinceSchema: 7 }).at('ann');
+  const row = defineTable({ key: keyIn.user('y'), record, sinceSchema: newestSchema }).at('ann');
   const write = async () => transact(store, (tx) => tx.put(row, { count: 1 }));
   await expect(write()).rejects.toMatchObject({ reason: 'UPGRADE_UNFINISHED' });
   expect(await readRow(store, row)).toBeUndefined();

@@ -92,11 +92,3 @@ it('marks all as read, with threads, but not what arrives meanwhile', async () =
   });
 });
 
-it('refuses a mark from a message until every node can read it', async () => {
-  const { chat, join } = await startChat({ store: new MemoryStore() });
-  const ann = await join('ann');
-  const { conversationId, seq } = await say(chat, ann, 'ann', 'a');
-  await expect(chat.conversations.markUnreadFrom(ann, conversationId, seq)).rejects.toMatchObject({
-    reason: 'UPGRADE_UNFINISHED',
-  });
-});

@@ -50,9 +50,6 @@ it('previews the people whom a send addresses', async () => {
   await expectRefusal(chat.messages.previewUrgent(ben, id, ''), 'URGENT_DENIED');
 });
 
-it('is refused before schema 6', async () => {
-  await expectRefusal((await startUrgent({}, 5)).send('fire'), 'UPGRADE_UNFINISHED');
-});
 
 it('the first acknowledgement ends it for all, also in a thread and after an edit', async () => {
   const { chat, store, join, ben, cat, dan, send } = await startUrgent();

@@ -9,14 +9,12 @@ import { operator } from '../testkit/domain/admin.js';
 import { startPaging } from '../testkit/domain/paging-world.js';
 import { each, expectRefusal, hour, startUrgent, step } from '../testkit/domain/urgent-group.js';
 import { auditChanges } from '../testkit/store/change-audit.js';
-import { MemoryStore } from '../testkit/store/memory-store.js';
-import { setSchema } from '../testkit/store/set-schema.js';
 
 const once = (target: UrgentTarget, requestId = 'r') => ({ ...target, requestId });
 
 /** No node runs the job. `pass` does its work. */
-async function world(schema?: number) {
-  const all = await startUrgent({}, schema);
+async function world() {
+  const all = await startUrgent();
   const { chat, store, clock, ann } = all;
   const pass = async (seconds: number) => {
     clock.now += seconds * 1_000;
@@ -287,17 +285,6 @@ it('refuses bad requests', async () => {
   await expectRefusal(chat.urgent.snooze(cat, once(sent), 60), 'URGENT_ACTIONS_TOO_MANY');
 });
 
-it('writes nothing new during an unfinished upgrade', async () => {
-  const { chat, store, ben, cat, id, send, setPolicy, summary } = await world(6);
-  const sent = await send('@cat fire');
-  await expectRefusal(chat.urgent.snooze(cat, once(sent), 60), 'UPGRADE_UNFINISHED');
-  await expectRefusal(setPolicy({ pageAgainSeconds: 60 }), 'UPGRADE_UNFINISHED');
-  await chat.urgent.acknowledge(cat, sent);
-  await chat.urgent.resolve(ben, sent);
-  expect((await summary(sent)).state).toBe('acknowledged');
-  for (const table of [tables.alert, tables.alertHistory, tables.unresolved])
-    expect(await store.count(table.startingWith(id))).toBe(0);
-});
 
 it('an acknowledgment of an earlier opening leaves the new one ringing', async () => {
   const { chat, cat, dan, send, pass, notified, summary } = await world();
@@ -320,17 +307,6 @@ it('an acknowledgment of an earlier opening leaves the new one ringing', async (
   expect(await summary(sent)).toMatchObject({ state: 'acknowledged', endedBy: 'dan' });
 });
 
-it('an import at schema 6 writes no history of alerts', async () => {
-  const { store, id, send } = await world(6);
-  await send('@cat fire');
-  const copy = new MemoryStore();
-  await setSchema(copy, 6);
-  await importText(copy, await exportText(store));
-  const counts = [tables.urgentRecipients, tables.alertHistory].map(async (table) =>
-    copy.count(table.startingWith(id)),
-  );
-  expect(await Promise.all(counts)).toEqual([1, 0]);
-});
 
 it('the running job pages at a handoff and for an override, without waiting for a repeat', async () => {
   const { store, clock, ann, cat, dan, outside, send, setPolicy, addPhone, settle } = await startPaging();

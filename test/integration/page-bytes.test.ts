@@ -47,9 +47,9 @@ const seqsOf = (messages: readonly ({ seq: bigint | number } | undefined)[]) =>
   messages.map((one) => Number(one?.seq));
 
 /** Ann writes, Ben reads over gRPC. Both own the group. `@eng` is Ben and `others` people with long names. */
-async function start(others = 0, schema = 6) {
+async function start(others = 0) {
   const store = new MemoryStore();
-  await setSchema(store, schema);
+  await setSchema(store, 8);
   const { chat, clock, join } = await startChat({ store, search: { index: directIndex() } });
   const [ann, ben] = [await join('ann'), await join('ben')];
   const { id } = await chat.groups.create(ann, groupOf({ usernames: ['ben'] }));
@@ -196,7 +196,7 @@ it('ends the pages of reports to the admins by their bytes', async () => {
 });
 
 it('abridges the teams in a list without pages, and keeps every message', async () => {
-  const { chat, clock, ann, ben, id, names, call, all, sendAll } = await start(150, 7);
+  const { chat, clock, ann, ben, id, names, call, all, sendAll } = await start(150);
   const [named = ''] = names;
   const seqs = await sendAll(20, `@eng @${named}`, { content: { type: 'urgent', mode: 'each' } });
   for (const seq of seqs) {

@@ -7,7 +7,6 @@ import { allBlocks } from '../../src/chat/packs/upload-block.js';
 import { UploadReader, unpackedUploads } from '../../src/chat/packs/upload-reader.js';
 import { readRange } from '../../src/chat/store-access/read-all.js';
 import { readRow } from '../../src/chat/store-access/read-rows.js';
-import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import { partitions } from '../../src/chat/tables/partitions.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import { verifyDeep } from '../../src/data/repository/verify-deep.js';
@@ -31,12 +30,8 @@ import { temporaryFolder } from '../testkit/temporary-folder.js';
 const [hour, day] = [3_600_000, 86_400_000];
 
 /** Ann has sent three files of 1,000 bytes to a channel with Ben. The clock ends before the time of a test's backup. */
-async function start({ schema = 7, pictures = noPictures, wrap = (store: Store) => store } = {}) {
+async function start({  pictures = noPictures, wrap = (store: Store) => store } = {}) {
   const [store, contents] = [new MemoryStore(), new Bucket()];
-  await store.commit({
-    checks: [],
-    writes: [{ type: 'put', ...tables.schema.at().with({ version: schema }) }],
-  });
   const { files, packs } = packing(contents, { inBucket: true });
   const clock = { now: 1_700_000_000_000 - 20 * day };
   const options = { clock, packs, files: { ...files, pictures }, retention: { first: hour } };
@@ -68,16 +63,17 @@ async function start({ schema = 7, pictures = noPictures, wrap = (store: Store) 
   };
 }
 
-it('packs an upload a week after its last use, and only once all nodes can read the blocks', async () => {
-  const { store, chat, clock, ann, send, pack } = await start({ schema: 6 });
-  const counts = async () =>
+it('packs an upload a week after its last use', async () => {
+  const { store, chat, clock, ann, send } = await start();
+const counts = async () =>
     Promise.all(
       [unpackedUploads, quotaTables.file.range(ann.accountId), allBlocks].map((range) => store.count(range)),
     );
   await uploadTo(chat, ann);
-  await pack();
-  expect(await counts()).toEqual([11, 4, 0]);
-  await raiseSchema(store);
+  clock.now += 6 * day;
+await chat.rowMerger.round();
+expect(await counts()).toEqual([11, 4, 0]);
+clock.now += 2 * day;
   await send();
   clock.now += 6 * day;
   await chat.rowMerger.round();

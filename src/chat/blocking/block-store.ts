@@ -86,7 +86,7 @@ export class BlockStore {
   }
 
   /**
-   * The account id of the person to block. Throws UPGRADE_UNFINISHED, ACCOUNT_NOT_FOUND, BLOCKED_YOURSELF, or
+   * The account id of the person to block. Throws ACCOUNT_NOT_FOUND, BLOCKED_YOURSELF, or
    * an error about the username.
    */
   private async find(caller: Caller, username: string): Promise<string> {

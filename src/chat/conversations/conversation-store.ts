@@ -136,7 +136,6 @@ export class ConversationStore {
     caller: Caller,
     request: Target & { readonly notifications: Notifications | undefined },
   ): Promise<void> {
-    const { store } = this.context;
     const { conversationId: id, peerId } = await this.directory.resolve(caller, request);
     if (peerId !== undefined) await this.directory.open(caller, peerId);
     const { notifications } = request;
@@ -149,8 +148,7 @@ export class ConversationStore {
   }
 
   /**
-   * Marks the conversation as unread until the caller reads it or sends a message to it. Throws
-   * UPGRADE_UNFINISHED.
+   * Marks the conversation as unread until the caller reads it or sends a message to it.
    */
   async markUnread(caller: Caller, id: string): Promise<void> {
     checkConversationId(id);
@@ -160,7 +158,7 @@ export class ConversationStore {
     });
   }
 
-  /** Counts the messages from `seq` on as unread, without moving the read cursor. Throws UPGRADE_UNFINISHED. */
+  /** Counts the messages from `seq` on as unread, without moving the read cursor. */
   async markUnreadFrom(caller: Caller, id: string, seq: number): Promise<void> {
     checkConversationId(id);
     await this.changeEntry(caller.accountId, id, async (before) => {
@@ -179,7 +177,7 @@ export class ConversationStore {
     return markAllRead(this, caller);
   }
 
-  /** Pins or archives the conversation, or puts it back. Throws UPGRADE_UNFINISHED. */
+  /** Pins or archives the conversation, or puts it back. */
   async setSection(caller: Caller, id: string, section: Section): Promise<void> {
     const { now } = this.context;
     checkConversationId(id);

@@ -1,9 +1,5 @@
 /** Reasons for refusals that concern groups. See `reasons` in chat-error.ts. */
 export const groupReasons = {
-  GROUPS_NOT_READY: [
-    'FAILED_PRECONDITION',
-    "One of the servers runs an older version that doesn't support channels. Upgrade all servers first.",
-  ],
   TITLE_MISSING: ['INVALID_ARGUMENT', 'Enter a title for the channel.'],
   TITLE_TOO_LONG: ['INVALID_ARGUMENT', 'This title is too long. Use 100 characters or fewer.'],
   TITLE_INVALID: [

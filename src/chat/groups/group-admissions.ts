@@ -33,7 +33,7 @@ export class GroupAdmissions {
 
   /**
    * `names`: ids, or handles with '#'. `kept`: admissions that stay as they are if their groups are named. Throws
-   * ADMINISTRATORS_ONLY, UPGRADE_UNFINISHED, SELECTED_GROUPS_TOO_MANY, or an error about a group.
+   * ADMINISTRATORS_ONLY, SELECTED_GROUPS_TOO_MANY, or an error about a group.
    */
   async select(
     actor: Actor,

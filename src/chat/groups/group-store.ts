@@ -68,7 +68,6 @@ export type GroupStoreDependencies = {
   readonly attachments: Attachments;
 };
 
-/** Every method throws GROUPS_NOT_READY while the store's schema does not support groups. */
 export class GroupStore {
   constructor(private readonly parts: GroupStoreDependencies) {}
 
@@ -114,7 +113,7 @@ export class GroupStore {
     const { writers, usernames, accesses, handles, attachments } = this.parts;
     assertNotSilenced(caller);
     const { conversationId: id, handle } = request;
-    await this.requireGroup(id);
+    this.requireGroup(id);
     if (handle || request.join === 'open') requireOrdinaryGroup(id);
     validateTexts(request);
     validateRetention(request.retentionDays);
@@ -186,7 +185,7 @@ export class GroupStore {
 
   async delete(caller: Caller, id: string): Promise<void> {
     const { tasks, accesses, usernames, deletion } = this.parts;
-    await this.requireGroup(id);
+    this.requireGroup(id);
     const { member, head } = await accesses.requireGroup(caller, id);
     authorize(member, 'own');
     if (head.memberCount > 1) requireUnequalMembers(id);
@@ -233,7 +232,7 @@ export class GroupStore {
 
   /** Returns the username of the new owner if the last owner has left; otherwise undefined. */
   async leave(caller: Caller, id: string): Promise<string | undefined> {
-    await this.requireGroup(id);
+    this.requireGroup(id);
     requireOrdinaryGroup(id);
     return this.parts.members.leave(caller, id);
   }
@@ -264,7 +263,7 @@ export class GroupStore {
   }
 
   async removeMember(caller: Caller, request: RemoveMemberRequest): Promise<Conversation> {
-    await this.requireGroup(request.conversationId);
+    this.requireGroup(request.conversationId);
     requireOrdinaryGroup(request.conversationId);
     requireUnequalMembers(request.conversationId);
     await this.parts.members.remove(caller, request);
@@ -280,7 +279,7 @@ export class GroupStore {
     },
   ): Promise<Conversation> {
     const { role, conversationId } = request;
-    await this.requireGroup(conversationId);
+    this.requireGroup(conversationId);
     if (!role) throw new ChatError('ROLE_MISSING');
     requireOrdinaryGroup(conversationId);
     requireUnequalMembers(conversationId);
@@ -289,14 +288,14 @@ export class GroupStore {
   }
 
   async listMembers(caller: Caller, request: ListMembersRequest) {
-    await this.requireGroup(request.conversationId);
+    this.requireGroup(request.conversationId);
     return this.parts.memberList.list(caller, request);
   }
 
   async createInvitation(caller: Caller, request: CreateInvitationRequest) {
     requireMember(caller);
     assertNotSilenced(caller);
-    await this.requireGroup(request.conversationId);
+    this.requireGroup(request.conversationId);
     requireOrdinaryGroup(request.conversationId);
     requireUnencrypted(request.conversationId);
     return this.parts.invitations.create(caller, request);
@@ -308,12 +307,12 @@ export class GroupStore {
   }
 
   async listInvitations(caller: Caller, id: string) {
-    await this.requireGroup(id);
+    this.requireGroup(id);
     return this.parts.invitations.list(caller, id);
   }
 
   async revokeInvitation(caller: Caller, request: RevokeInvitationRequest): Promise<void> {
-    await this.requireGroup(request.conversationId);
+    this.requireGroup(request.conversationId);
     await this.parts.invitations.revoke(caller, request);
   }
 
@@ -393,8 +392,8 @@ export class GroupStore {
     return created;
   }
 
-  /** Throws GROUPS_NOT_READY, NOT_A_GROUP, or an error about the id. */
-  private async requireGroup(id: string): Promise<void> {
+  /** Throws NOT_A_GROUP or an error about the id. */
+  private requireGroup(id: string): void {
     checkConversationId(id);
     if (!isGroupId(id)) throw new ChatError('NOT_A_GROUP');
   }

@@ -21,7 +21,7 @@ export class KeywordStore {
     return (await readKeywords(this.store, accountId)).words;
   }
 
-  /** Returns all keywords. Throws UPGRADE_UNFINISHED, KEYWORD_INVALID or KEYWORDS_TOO_MANY. */
+  /** Returns all keywords. Throws KEYWORD_INVALID or KEYWORDS_TOO_MANY. */
   async update({ accountId }: Caller, { add = [], remove = [] }: KeywordChange): Promise<readonly string[]> {
     const { store } = this;
     if (Math.max(add.length, remove.length) > maxKeywords) throw new ChatError('KEYWORDS_TOO_MANY');

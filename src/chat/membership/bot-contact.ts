@@ -12,7 +12,7 @@ type Party = { readonly id: string; readonly username: string };
 
 /**
  * Decides whether a direct conversation with a bot may begin. Two bots never have one, so they cannot loop where nobody
- * sees it. Throws BOT_CONTACT_DENIED or UPGRADE_UNFINISHED.
+ * sees it. Throws BOT_CONTACT_DENIED.
  */
 export async function requireBotContact(
   store: Store,

@@ -52,10 +52,7 @@ const listed = 200;
 /** Whether people can react with `:name:`. */
 export type ShortcodeCheck = (name: string) => Promise<boolean>;
 
-/**
- * Changes messages after they were sent; for deletions see `MessageStore`. Writing methods throw
- * UPGRADE_UNFINISHED while the store's schema does not support them.
- */
+/** Changes messages after they were sent; for deletions see `MessageStore`. */
 export class MessageChangeStore {
   private readonly pins: PinnedList;
 

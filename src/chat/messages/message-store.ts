@@ -137,7 +137,7 @@ export class MessageStore {
     const { accountId } = caller;
     const { conversationId, peerId = request.peerId } = resolved;
     const { clientMessageId, knownSeq, limit, turn, replyTo = 0, quietly = false } = request;
-    const place = await this.placeOf(conversationId, request);
+    const place = this.placeOf(conversationId, request);
     const buttons =
       request.content?.type === 'buttons'
         ? botButtons(await this.usernames.of(accountId), request.content)
@@ -203,7 +203,7 @@ export class MessageStore {
   }
 
   /** The thread or the title that the sender has asked for. */
-  private async placeOf(id: string, request: SendRequest) {
+  private placeOf(id: string, request: SendRequest) {
     const { threadSeq: thread = 0, alsoToGroup = false } = request;
     const title = request.title ? checkedTitle(request.title) : '';
     if (thread === 0 && title === '') return { alsoToGroup };

@@ -25,7 +25,7 @@ export type ConversationPackerDependencies = {
   readonly store: Store;
   readonly files: Pick<PackFiles, 'bytes' | 'blockBytes'>;
   /** As `PackWriter.write`. Returns whether it has succeeded. */
-  readonly write: (number: number, side: SideUpdate | undefined) => Promise<boolean>;
+  readonly write: (number: number, side: SideUpdate) => Promise<boolean>;
   /** Called between two steps. It may wait, or end the work by throwing. */
   readonly rest: () => Promise<void>;
 };

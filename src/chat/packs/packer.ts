@@ -174,7 +174,7 @@ export class Packer {
     const dependencies = {
       store,
       files: this.files,
-      write: async (number: number, side: SideUpdate | undefined) => this.write(id, number, upTo, side),
+      write: async (number: number, side: SideUpdate) => this.write(id, number, upTo, side),
       rest: async () => this.rest(),
     };
     return new ConversationPacker(dependencies, id, packed, upTo);
@@ -226,7 +226,7 @@ export class Packer {
     id: string,
     number: number,
     upTo: number,
-    side: SideUpdate | undefined,
+    side: SideUpdate,
   ): Promise<boolean> {
     const growth = await this.writer.write(id, number, upTo, side);
     if (!growth) return false;

@@ -50,7 +50,7 @@ export class ProfileStore {
   }
 
   /**
-   * Undefined fields stay as they are; '' removes one. Throws UPGRADE_UNFINISHED, or an error about the text.
+   * Undefined fields stay as they are; '' removes one. Throws an error about the text.
    */
   async set(caller: Pick<Caller, 'accountId' | 'silenced'>, change: ProfileChange): Promise<Profile> {
     const { store, now } = this.context;

@@ -170,7 +170,7 @@ export class PresenceTracker {
     return this.privacies.get(caller);
   }
 
-  /** Undefined fields stay as they are. Throws UPGRADE_UNFINISHED. */
+  /** Undefined fields stay as they are. */
   async setPrivacy(
     caller: Caller,
     change: { readonly [K in keyof Privacy]?: Privacy[K] | undefined },

@@ -41,7 +41,7 @@ export class RowMerger {
     this.job = new Job({
       name: 'row_merging',
       observer: context.jobObserver,
-      // A node that takes over, or has waited for an upgrade or an import, begins soon.
+      // A node that takes over, or has waited for an import, begins soon.
       interval: (failures) =>
         isDone ? interval : backOffDelay(failures, { first: poll, longest: interval }),
       run: async () => {

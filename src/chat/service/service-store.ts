@@ -41,7 +41,7 @@ export class ServiceStore {
 
   constructor(private readonly context: Pick<ChatContext, 'store' | 'now'>) {}
 
-  /** Throws UPGRADE_UNFINISHED, IMPORT_UNFINISHED or any error of `apply`. Nothing was changed then. */
+  /** Throws IMPORT_UNFINISHED or any error of `apply`. Nothing was changed then. */
   async change<T, const Reads extends RowRefs = []>(change: ServiceChange<Reads, T>): Promise<T> {
     return this.turns.run(async () => {
       for (;;) {

@@ -2,7 +2,6 @@ import { withLocalReads } from '../../storage/kv/read-barrier.js';
 import { RateLimit } from '../concurrency/rate-limit.js';
 import type { Rate } from '../concurrency/rate-limit.js';
 import type { ChatContext } from '../context/chat-context.js';
-import { isRefusal } from '../errors/chat-error.js';
 import { tables } from '../tables/tables.js';
 import type { ServiceStore } from './service-store.js';
 import type { AuditNote } from './service-transaction.js';
@@ -94,8 +93,6 @@ export class SignInLog {
         }),
       );
     } catch (error) {
-      // The store's schema does not support the audit log yet.
-      if (isRefusal(error, 'UPGRADE_UNFINISHED')) return;
       this.context.logger.warn(
         { err: error, entries: entries.length },
         'could not write some sign-ins to the audit log',

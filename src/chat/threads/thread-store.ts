@@ -38,10 +38,7 @@ export type ThreadStoreDependencies = {
   readonly readers: ThreadReaders;
 };
 
-/**
- * The threads of conversations (proto/holdfast/v1/thread.proto). Answers are sent with `MessageStore.send`. Methods that change
- * something throw UPGRADE_UNFINISHED while the store's schema has no threads.
- */
+/** The threads of conversations (proto/holdfast/v1/thread.proto). Answers are sent with `MessageStore.send`. */
 export class ThreadStore {
   private readonly lists: ThreadList;
 

@@ -31,7 +31,7 @@ export type LoggedDelivery = AttemptLabel & {
   readonly result: DeliveryResult;
 };
 
-/** Records deliveries, with one row for each recipient, method and result. Needs schema 7. */
+/** Records deliveries, with one row for each recipient, method and result. */
 export class DeliveryLog {
   /** The last write to each log. The next one must see its rows to fold into them. */
   private readonly writing = new Map<string, Promise<void>>();

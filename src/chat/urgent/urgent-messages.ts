@@ -53,9 +53,7 @@ type Dependencies = {
 
 /** Whether a send has stored nothing only because it was urgent. It can be sent plainly under the same id. */
 export function isUrgencyRefused(error: unknown): boolean {
-  return (
-    error instanceof ChatError && (error.reason in urgentReasons || error.reason === 'UPGRADE_UNFINISHED')
-  );
+  return error instanceof ChatError && error.reason in urgentReasons;
 }
 
 /** What people do with urgent messages. The changes are idempotent, and return the message as it is afterwards. */

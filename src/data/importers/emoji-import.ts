@@ -35,7 +35,6 @@ const summaries = {
   emoji_image: 'invalid image',
   emoji_limit: "over the workspace's emoji limit",
   emoji_no_owner: 'the export has no people',
-  emoji_upgrade: 'the servers need an upgrade',
 } satisfies Partial<Record<Omitted, string>>;
 type Refused = { readonly why: keyof typeof summaries };
 
@@ -44,8 +43,6 @@ const refusals = new Map<unknown, Refused['why']>([
   ['EMOJI_NAME_TAKEN', 'emoji_standard'],
   ['EMOJI_PICTURE_INVALID', 'emoji_image'],
   ['EMOJI_TOO_MANY', 'emoji_limit'],
-  ['UPGRADE_UNFINISHED', 'emoji_upgrade'],
-  ['UNIMPLEMENTED', 'emoji_upgrade'],
 ]);
 
 /** Adds the emoji that the service lacks. One that has the same name stays as it is. */

@@ -23,7 +23,7 @@ const cache = new LRUCache<string, Contacts>({
 export async function contactPage(request: SlackCall): Promise<Page<string>> {
   const { call, caller } = request;
   const pagination = new Pagination(['slack users'], pageOf(request, maxPageSize), ['text']);
-  // The last id and the time of the first page. Nodes of 0.4 compare the whole text with ids, with the same result.
+  // The last id and the time of the first page.
   const [after = '', began = ''] = pagination.position?.[0].split('.') ?? [];
   const now = Math.floor(call.cluster.clock.now());
   const since = Number.parseInt(began, 36) || now;

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import type { Kinds } from '../../chat/context/types.js';
-import { ChatError, isRefusal } from '../../chat/errors/chat-error.js';
+import { ChatError } from '../../chat/errors/chat-error.js';
 import { botReasons } from '../../features/integrations/bots/reasons.js';
 import { isBot } from '../../model/bots.js';
 import { addedAtOnce, maxNameLength } from '../../model/limits.js';
@@ -74,13 +74,7 @@ export async function createConversation(request: SlackCall): Promise<object> {
     usernames: [],
     clientGroupId: randomUUID(),
   } as const;
-  const create = async (preview: boolean) =>
-    settle(async () => call.chat.bots.createGroup(caller, { ...group, preview }));
-  const created = await create(join === 'open').catch(async (error: unknown) => {
-    // A default must not fail the request while a node is too old for previews.
-    if (join === 'open' && isRefusal(error, 'UPGRADE_UNFINISHED')) return create(false);
-    throw error;
-  });
+  const created = await settle(async () => call.chat.bots.createGroup(caller, { ...group, preview: join === 'open' }));
   return { channel: channelJson(request, created) };
 }
 

@@ -34,7 +34,6 @@ type TicketRow = RowOf<typeof tables.loginTicket>;
  * Tickets that stand for a first proof until the second step, so that nobody keeps or sends a password twice. A ticket has
  * 256 random bits, and the store has only its hash, which the commit that opens the session deletes. So any node accepts
  * it once, and a copy of the store is not enough to make one. It is also sealed, so that it ends with the shared secret.
- * Before schema 7 the seal is all that is checked.
  */
 export class LoginTickets {
   constructor(

@@ -115,7 +115,7 @@ export class SessionOpening {
     return opened;
   }
 
-  /** Older nodes can't decode its row, and don't run at its schema. Throws SESSION_ENDED or UPGRADE_UNFINISHED. */
+  /** Throws SESSION_ENDED. */
   async openOnCallToken(
     caller: Caller,
     deviceName: string,

@@ -32,13 +32,11 @@ export type MentionedTeam = {
 /** `addressed`: the people's numbers in the conversation. */
 export type NewEscalation = Pick<PolicyRecord, 'steps' | 'repeatSeconds'> & {
   readonly addressed: readonly number[];
-  /** Nobody is paged before the first step. A 0.5.0 writer ignores this, and the first step then begins at once. */
+  /** Nobody is paged before the first step. */
   readonly waits?: true;
-  /** Missing before schema 7. */
   readonly alert?: Pick<PageRecord, 'teams' | 'pageAgainSeconds' | 'isPersonal'>;
-  /** As in `SendRequest`. Needs schema 8. */
+  /** As in `SendRequest`. */
   readonly isFiring?: boolean;
-  /** Needs schema 8. */
   readonly rounds?: Rounds;
   /** A step has supplied `addressed`, so each round finds these people anew. */
   readonly isFromStep?: true;
@@ -53,7 +51,7 @@ export type Reopening = Pick<PolicyRecord, 'steps' | 'repeatSeconds'> & {
   readonly onDuty: readonly number[];
 };
 
-/** Needs schema 7. `request`: the name by which a retry is recognized. */
+/** `request`: the name by which a retry is recognized. */
 export type AlertChange =
   | { readonly type: 'snooze'; readonly request: string; readonly seconds: number }
   | { readonly type: 'snoozeAtSource'; readonly until: Time }

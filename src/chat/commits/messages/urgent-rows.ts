@@ -136,7 +136,7 @@ export class UrgentRows {
     return this.alerts.get(seq) ?? this.base.named.alerts.get(seq);
   }
 
-  /** Creates the message's `alert` row if it has none, and changes it. Needs schema 7. */
+  /** Creates the message's `alert` row if it has none, and changes it. */
   changeAlert(seq: number, change: (before: PageRecord) => Partial<PageRecord> = () => ({})): void {
     const before = this.alert(seq) ?? untracked;
     this.setAlert(seq, { ...before, ...change(before) });

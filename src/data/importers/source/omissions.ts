@@ -32,7 +32,6 @@ export const whyOmitted = {
   emoji_image: 'Custom emoji whose images are damaged, in an unsupported format, or too wide or tall',
   emoji_limit: "Custom emoji over the workspace's limit",
   emoji_no_owner: 'Custom emoji, because the export has no people to own them',
-  emoji_upgrade: 'Custom emoji, because the servers need an upgrade',
 } as const;
 export type Omitted = keyof typeof whyOmitted;
 

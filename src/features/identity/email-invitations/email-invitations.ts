@@ -57,7 +57,7 @@ export class EmailInvitations {
     return readAddressList(Buffer.from(content));
   }
 
-  /** Throws ADDRESS_LIST_TOO_LONG, MAIL_OFF, UPGRADE_UNFINISHED or an error about a group. */
+  /** Throws ADDRESS_LIST_TOO_LONG, MAIL_OFF or an error about a group. */
   async invite(actor: Actor, request: InviteRequest): Promise<readonly InviteResult[]> {
     const { context, admissions, mailer, service } = this.parts;
     const { store } = context;

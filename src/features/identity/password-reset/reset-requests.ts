@@ -80,7 +80,7 @@ export class ResetRequests {
     return { enabled, available };
   }
 
-  /** Throws ADMINISTRATORS_ONLY or UPGRADE_UNFINISHED. */
+  /** Throws ADMINISTRATORS_ONLY. */
   async setEnabled(actor: Actor, enabled: boolean): Promise<void> {
     await this.dependencies.service.change({
       reads: [setting.at()],
@@ -113,7 +113,7 @@ export class ResetRequests {
   /** Tells the person that a link has changed their password. Never throws. */
   async announce(accountId: string, username: string): Promise<void> {
     const timer = this.timerFor('notice', accountId, username);
-    // The notice goes out even if it can't be stored, as during an upgrade.
+    // The notice goes out even if it can't be stored.
     await this.timers.set(...timer).catch(() => void this.send(timer));
   }
 

@@ -36,7 +36,7 @@ export const passwordResetTables = {
     // A restore must not bring back a link that was used.
     backup: false,
   }),
-  /** An email to send from this time on. A 0.5.0 node sends its own at once, and stores them for a minute later. */
+  /** An email to send from this time on. */
   pendingEmail: defineTable({
     key: keyIn.service<[time: Time, ticket: string, ...PendingEmail]>('wep'),
     record: defineRecord<object>('pending reset email', {}),

@@ -49,7 +49,7 @@ export class MergedGroups {
     return (await this.handles.summary(id))?.owners.length ? { id, merged: true } : own;
   }
 
-  /** Throws UPGRADE_UNFINISHED, GROUP_ARCHIVED or CONVERSATION_NOT_FOUND. */
+  /** Throws GROUP_ARCHIVED or CONVERSATION_NOT_FOUND. */
   async merge(groupId: string, { place, createTime }: ImportGroup): Promise<void> {
     const { store } = this.context;
     const row = importTables.merge.at(hashOfKey(place.source, place.key));

@@ -68,7 +68,7 @@ export class RequestLog {
     }
   }
 
-  /** An empty URL removes the topic's link. Throws UPGRADE_UNFINISHED for a link, because nobody would see it. */
+  /** An empty URL removes the topic's link. */
   async setSnsUrl(
     bot: Caller,
     keyScope: string,

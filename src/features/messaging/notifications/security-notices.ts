@@ -66,7 +66,7 @@ export class SecurityNotices {
         tx.useReserve();
       });
     } catch {
-      // Before schema 8, or while the store fails, only this node knows of the notice.
+      // While the store fails, only this node knows of the notice.
       for (const timer of timers) void outbox.add({ ...this.notificationOf(timer, event), isUnstored: true });
     }
   }

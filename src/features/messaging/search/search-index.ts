@@ -70,7 +70,7 @@ export type IndexQuery = {
   /** Words and phrases as typed. */
   readonly terms: readonly string[];
   readonly has: readonly ('file' | 'link' | 'thread')[];
-  /** A message meets one condition of each list. Nodes of 0.3.0 ignore this field, and so suggest more messages. */
+  /** A message meets one condition of each list. */
   readonly anyOf?: readonly (readonly IndexCondition[])[];
   readonly conversations: readonly SearchedConversation[];
   /** Only messages sent at `since` or later, and before `until`. */

@@ -39,7 +39,7 @@ type AddedSticker = { readonly file: FileInfo; readonly added: boolean };
 /**
  * A sticker is a row that refers to a file, as a message does, so nothing is copied. Each request first takes over
  * what clients of 0.3 have added to the person's notes. A cursor passes each note once, so removals last. All methods
- * are idempotent, and throw UPGRADE_UNFINISHED before schema 6.
+ * are idempotent.
  */
 export class StickerStore {
   private readonly notes: StickerNotes;

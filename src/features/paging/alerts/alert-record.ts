@@ -45,7 +45,7 @@ export type AlertRecord = {
   /** The alerts that need no further page: their IDs or, if the source has none, their number. */
   readonly urgentIds: readonly string[];
   readonly urgentCount: number;
-  /** Empty before schema 8, when none of the following is stored. */
+  /** Empty in a record from before schema 8, which has none of the following. */
   readonly groupId: string;
   /** The `names` in this outage. */
   readonly names: readonly string[];

@@ -58,7 +58,7 @@ export class ProviderStore {
 
   /**
    * `typedSecret`: undefined keeps the stored one, unless the URL or the account changes. Throws SERVICE_OWNERS_ONLY,
-   * UPGRADE_UNFINISHED, or a reason that names the wrong field.
+   * a reason that names the wrong field.
    */
   async set(
     actor: Actor,

@@ -23,7 +23,7 @@ export async function* activePeople(store: Store): AsyncGenerator<readonly Accou
       .filter(({ state, username }) => state === 'active' && !isBot(username));
 }
 
-/** Throws DRILL_INVALID, ACCOUNT_NOT_FOUND or UPGRADE_UNFINISHED. */
+/** Throws DRILL_INVALID or ACCOUNT_NOT_FOUND. */
 export async function resolveAudience(
   { store, now }: Pick<ChatContext, 'store' | 'now'>,
   to: readonly string[],

@@ -1,5 +1,5 @@
 // The commit that resolves a bot's alert writes a `recovery` row. The leader collects the rows of each conversation, sends
-// each person one silent push about them, and deletes them. Before schema 8 it has only the feed, so a crash loses the push.
+// each person one silent push about them, and deletes them.
 import type { Core } from '../../../chat/chat-host.js';
 import type { Time } from '../../../chat/context/types.js';
 import { readIntactRows } from '../../../chat/store-access/read-rows.js';

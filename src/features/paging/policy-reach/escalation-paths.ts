@@ -44,7 +44,7 @@ const together = 16;
 export class EscalationPaths {
   constructor(private readonly dependencies: Dependencies) {}
 
-  /** `origins`: where phones call back. Throws MEMBERS_ONLY or UPGRADE_UNFINISHED. */
+  /** `origins`: where phones call back. Throws MEMBERS_ONLY. */
   async list(caller: Caller, origins: readonly string[]): Promise<PagingOverview> {
     const { mailer, providerHealth } = this.dependencies;
     requireMember(caller);

@@ -133,7 +133,7 @@ export class PolicyWatch {
         if (topics.has(topic) && (hasProblem || !onlyAdds)) this.toCheck.add(id);
   }
 
-  /** Policies have no index, because older versions would not maintain it. */
+  /** Policies have no index. */
   private async sweep(): Promise<void> {
     const { store, elapsed } = this.dependencies.context;
     this.watched ??= new Map();

@@ -32,7 +32,7 @@ const settings = {
   clientGroupId: '',
 } as const;
 
-/** The settings that this version refuses to change, but an older node doesn't. */
+/** The settings that can't be changed. The data of 0.4.0 may have others. */
 const fixedSettings = { join: 'invited', preview: false, readOnly: false } as const;
 
 /** The system channel and its members. Any node can repeat every step. */
@@ -53,7 +53,7 @@ export class AlertChannel {
 
   /**
    * Creates or repairs the channel, and returns its ID. Writes nothing if all is in order. Throws SYSTEM_CHANNEL_NO_OWNER,
-   * UPGRADE_UNFINISHED or IMPORT_UNFINISHED.
+   * IMPORT_UNFINISHED.
    */
   async provide(): Promise<string> {
     const { context, handles } = this.core;

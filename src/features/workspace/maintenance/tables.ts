@@ -8,7 +8,7 @@ export type WindowRecord = { readonly startTime: Time; readonly endTime: Time };
 export const maintenanceTables = {
   /**
    * A node's latest maintenance. The row stays when it expires, so that an idle cluster writes nothing. It is in the
-   * store's own partition, which 0.4.0 ignores, so it can be written during an upgrade.
+   * store's own partition.
    */
   maintenance: defineTable({
     key: keyIn.store<[nodeId: string]>('maintenance'),

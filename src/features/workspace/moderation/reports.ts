@@ -65,7 +65,7 @@ export class Reports {
   ): Promise<Page<ReportedMessage>> {
     const { conversationId: id } = request;
     const { store } = this.parts.context;
-    await this.requireGroup(id);
+    this.requireGroup(id);
     const pagination = new Pagination(['reports', caller.accountId, id], request, ['number']);
     const access = await this.parts.accesses.requireGroup(caller, id);
     authorize(access.member, 'moderate');
@@ -87,7 +87,7 @@ export class Reports {
     caller: Caller,
     { conversationId: id, seq }: { readonly conversationId: string; readonly seq: number },
   ): Promise<void> {
-    await this.requireGroup(id);
+    this.requireGroup(id);
     const actor = await this.parts.usernames.writer(caller);
     await changeGroup(this.parts.writers.group(id), {
       names: [actor.folded],
@@ -170,7 +170,7 @@ export class Reports {
     }));
   }
 
-  private async requireGroup(id: string): Promise<void> {
+  private requireGroup(id: string): void {
     checkConversationId(id);
     if (!isGroupId(id)) throw new ChatError(moderationReasons.REPORTS_IN_GROUPS_ONLY);
   }

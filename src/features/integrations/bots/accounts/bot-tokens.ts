@@ -7,7 +7,6 @@ import type { SessionRecord } from '../../../../chat/tables/session-tables.js';
 import type { RowOf } from '../../../../chat/tables/table.js';
 import { tables } from '../../../../chat/tables/tables.js';
 import type { BotReach, BotScope, BotToken } from '../../../../model/bots.js';
-import type { Store } from '../../../../storage/kv/store.js';
 import { botReasons } from '../reasons.js';
 
 /** The end of the year 9999, the last time that the API can carry. Tokens last until they are revoked. */
@@ -22,11 +21,7 @@ export type TokenRequest = {
 };
 
 /** The settings that the token gets. Throws a refusal if the caller may not create it. */
-export async function checkedToken(
-  store: Store,
-  caller: Caller,
-  request: TokenRequest,
-): Promise<Omit<BotToken, 'id' | 'createTime'>> {
+export function checkedToken(caller: Caller, request: TokenRequest): Omit<BotToken, 'id' | 'createTime'> {
   const { scope, label } = request;
   if (scope === undefined) throw new ChatError(botReasons.BOT_SCOPE_MISSING);
   // It could add and invite people, which a guest can't.
@@ -35,9 +30,7 @@ export async function checkedToken(
   const urgent = request.urgent === true && scope !== 'read';
   const urgentAlerts = urgent || (request.urgentAlerts === true && scope !== 'read');
   const reachesAll = request.reach === 'all' && scope !== 'post';
-  if (reachesAll) {
-    requireMember(caller);
-  }
+  if (reachesAll) requireMember(caller);
   return {
     scope,
     ...(reachesAll && { reach: 'all' }),

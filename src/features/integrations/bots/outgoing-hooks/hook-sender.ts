@@ -30,8 +30,6 @@ const longestPause = 10 * minute;
 const together = 100;
 /** Number of bots' messages in a row, each within a minute, after which no more are sent. */
 export const maxHookBotRun = 100;
-const notShown =
-  'The response is hidden because it\'s marked "ephemeral" and everyone in the channel would see it.';
 
 type HookSenderDependencies = Pick<Core, 'context' | 'accesses' | 'messages' | 'changes'> & {
   readonly hookClient: HookClient;
@@ -219,9 +217,8 @@ export class HookSender {
     try {
       await this.parts.ephemeral.post(bot, { ...place, text, clientReplyId: eventId(hook.record, to) });
     } catch (error) {
-      if (isRefusal(error, 'UPGRADE_UNFINISHED')) await this.tell(hook, bot, 'answer', notShown, to);
       // A retry would repeat the command.
-      else if (!isRefusal(error, botReasons.EPHEMERAL_RECIPIENT_INVALID, 'SILENCED', 'GROUP_ARCHIVED'))
+      if (!isRefusal(error, botReasons.EPHEMERAL_RECIPIENT_INVALID, 'SILENCED', 'GROUP_ARCHIVED'))
         throw error;
     }
   }

@@ -1,7 +1,6 @@
 import { ChatError } from '../../../../chat/errors/chat-error.js';
 import { commandPattern, hookEvents } from '../../../../model/bots.js';
 import type { HookSettings } from '../../../../model/bots.js';
-import type { Store } from '../../../../storage/kv/store.js';
 import { botReasons } from '../reasons.js';
 import type { HookClient } from './hook-client.js';
 
@@ -12,11 +11,10 @@ export const freshHook = {
 } as const;
 
 /** The settings in the form that is stored. Throws a refusal for invalid ones. */
-export async function checkedHook(
-  store: Store,
+export function checkedHook(
   hookClient: HookClient,
   { url, withBots, ...wish }: HookSettings,
-): Promise<HookSettings> {
+): HookSettings {
   const command = wish.command.replace(/^\//, '');
   const events = hookEvents.filter((one) => wish.events.includes(one));
   if ((wish.command === '') === (events.length === 0)) throw new ChatError(botReasons.HOOK_EVENTS_INVALID);

@@ -73,8 +73,8 @@ export class MailStore {
   }
 
   /**
-   * Sends a code to a new address. Throws MAIL_OFF, MAIL_ADDRESS_INVALID, MAIL_ADDRESS_REFUSED, MAIL_CODES_TOO_MANY,
-   * MAIL_NOT_SENT or UPGRADE_UNFINISHED.
+   * Sends a code to a new address. Throws MAIL_OFF, MAIL_ADDRESS_INVALID, MAIL_ADDRESS_REFUSED, MAIL_CODES_TOO_MANY or
+   * MAIL_NOT_SENT.
    */
   async set(caller: Caller, { address: typed, withText, language }: MailSettingsUpdate): Promise<MailState> {
     await this.mailer.require();

@@ -20,7 +20,7 @@ export function hashOf(text: string): string {
 
 /**
  * The state of each delivery. It is stored in the background, so that another node continues without repeating a
- * delivery that has ended. A notification that ends at its first attempt needs no rows, and before schema 8 there are none.
+ * delivery that has ended. A notification that ends at its first attempt needs no rows.
  */
 export class Deliveries {
   /** Also has ended notifications, because their causes can be read once more before they are gone. */

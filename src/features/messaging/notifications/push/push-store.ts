@@ -37,7 +37,7 @@ export class PushStore {
 
   /**
    * The keys of all nodes. The first call makes them. They are not cached, because push services refuse a key that was
-   * replaced. Throws PUSH_OFF or UPGRADE_UNFINISHED.
+   * replaced. Throws PUSH_OFF.
    */
   async keys(): Promise<PushKeyPair> {
     const { services } = this;
@@ -52,7 +52,7 @@ export class PushStore {
     });
   }
 
-  /** Throws PUSH_OFF, PUSH_ENDPOINT_INVALID, PUSH_KEYS_INVALID or UPGRADE_UNFINISHED. */
+  /** Throws PUSH_OFF, PUSH_ENDPOINT_INVALID or PUSH_KEYS_INVALID. */
   async subscribe(caller: Caller, subscription: PushSubscription): Promise<void> {
     const { services } = this;
     if (!services) throw new ChatError(pushReasons.PUSH_OFF);

@@ -262,7 +262,6 @@ it('shows no text that was written after a removal during the call (G11)', async
   expect(await listed((await startChat({ store: slow, clock })).chat, ann)).toEqual([]);
 });
 
-
 it('loses only earlier keyword hits without the search index, and says so', async () => {
   const { chat, ann, bens } = await world({});
   await bens.send('@ann');

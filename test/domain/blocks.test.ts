@@ -233,7 +233,6 @@ it('refuses what makes no sense, and more than a thousand people', async () => {
   expect([unreadCount, about?.mentionCount]).toEqual([1, 0]);
 }, 60_000);
 
-
 it('does not count what a blocked person thinks of a group’s messages, for the one who blocks alone', async () => {
   const { chat, join } = await startChat();
   const [ann, ben, cleo] = [await join('ann'), await join('ben'), await join('cleo')];

@@ -227,7 +227,6 @@ it('keeps no row for a message that was deleted long ago', async () => {
   expect(await news()).toEqual([]);
 });
 
-
 it('tells the app, the owners and the operators what it gives up, and the channel once an hour', async () => {
   const { chat, clock, connect, listening, told, notices, say } = await start();
   clock.now = Math.ceil(clock.now / hour) * hour;

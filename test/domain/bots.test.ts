@@ -221,4 +221,3 @@ it('a creation that was cut off after any commit can be repeated', async () => {
     expect(await membersOf(chat, ann, id)).toEqual(['alerts[bot] member', 'ann owner', 'ben member']);
   }
 });
-

@@ -415,7 +415,6 @@ describe('pins', () => {
   });
 });
 
-
 it.each(['new', 'marked as unread'])(
   'counts right if the reader deletes a deleted message meanwhile: %s',
   async (kind) => {

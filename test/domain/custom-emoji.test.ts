@@ -101,7 +101,6 @@ it('refuses bad names and pictures, and the files of others', async () => {
   }
 });
 
-
 const exported = {
   Slack: slackTeam({
     'emojis/brand.png': 'image/png',

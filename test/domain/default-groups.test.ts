@@ -201,7 +201,6 @@ it('refuses a bad change as a whole', async () => {
   expect(await chat.setup.info()).toEqual({ defaultLayout: 'bubbles' });
 });
 
-
 it('keeps the setup in an export and a backup', async () => {
   const { store, folder } = await storeInFolder();
   const { chat, ann, general, secret } = await start(store);

@@ -104,4 +104,3 @@ it('a session says from where it was last used, for one write an hour', async ()
   expect((await chat.sessions.list(ben))[0]?.useTime).toBe(clock.now - 30 * 60_000);
   await login(laptop);
 });
-

@@ -16,7 +16,7 @@ import { MemoryStore } from '../testkit/store/memory-store.js';
 
 /** Ann has asked Ben something, and both have read it. */
 async function world(options: Parameters<typeof startChat>[0] = {}) {
-const test = await startChat(options);
+  const test = await startChat(options);
   const [asAnn, asBen] = [await test.join('ann'), await test.join('ben')];
   const { conversationId: id, seq: root } = await say(test.chat, asAnn, 'ben', 'Which pump?');
   const [ann, ben] = [new ThreadCalls(test.chat, asAnn, id), new ThreadCalls(test.chat, asBen, id)];
@@ -25,7 +25,6 @@ const test = await startChat(options);
 }
 
 const textsOf = (all: readonly { readonly text: string }[]) => all.map(({ text }) => text);
-const versionOf = (text: string) => (JSON.parse(text.split('\n')[0] ?? '') as { version: number }).version;
 const firstPage = { pageSize: 50, pageToken: '' };
 
 it('a reply stays unread until its thread is read, and an older client reads it with the conversation', async () => {
@@ -52,7 +51,6 @@ it('marking all as read includes these threads', async () => {
   expect(await chat.conversations.markAllRead(ann.caller)).toBe(1);
   expect((await ann.news())?.threadCount).toBe(0);
 });
-
 
 it('both people always follow, and nobody else sees anything', async () => {
   const { chat, join, id, ann, ben, root } = await world();
@@ -185,14 +183,6 @@ it('a page of the conversation skips a long thread', async () => {
   expect(bodyOf(await exportText(copy))).toEqual(bodyOf(exported));
 });
 
-it('a scheduled first reply needs version 7 of the export', async () => {
-  const { chat, store, clock, id, ben, root } = await world();
-  const scheduled = { target: { conversationId: id }, text: 'a', sendTime: clock.now + 60_000 };
-  await chat.scheduled.schedule(ben.caller, { ...scheduled, id: 'a' });
-  expect(versionOf(await exportText(store))).toBe(5);
-  await chat.scheduled.schedule(ben.caller, { ...scheduled, id: 'b', threadSeq: root });
-  expect(versionOf(await exportText(store))).toBe(7);
-});
 
 it("a push names the thread in a field that 0.4.0 does not take for a channel's", async () => {
   const { ben, root } = await world();

@@ -229,7 +229,6 @@ it('exports email drills', async () => {
   expect(await exportText(copy)).toContain('"email":true');
 });
 
-
 it('passes quiet hours only if urgent messages do, while a warning waits for their end', async () => {
   const { chat, admin, answers, sender, warnings, clock, ann, tokens } = await start();
   clock.now += 80 * day;

@@ -97,7 +97,6 @@ describe("the admin's switch", () => {
     await sendEncrypted(chat, ann, id);
     await chat.encryptionKeys.put(ann, identityOf('two', (await chat.encryptionKeys.own(ann)).identityId));
   });
-
 });
 
 describe('identities and devices', () => {

@@ -186,8 +186,8 @@ describe('a source', () => {
     const event = { event_action: 'trigger', dedup_key: 'disk', payload: { summary: 'disk' } };
     await chat.webhooks.enqueue(await chat.sessions.authenticate(token), pagerDutyEvent(event));
     // 0.5.0 kept no log of requests.
-const { accountId } = await chat.sessions.authenticate(token);
-await deleteRows(store, [integrationTables.request.range(accountId)]);
+    const { accountId } = await chat.sessions.authenticate(token);
+    await deleteRows(store, [integrationTables.request.range(accountId)]);
     expect(await problems()).toEqual(['pages']);
   });
 

@@ -70,7 +70,6 @@ it('refuses an invalid policy and keeps the old one', async () => {
   expect(await policies.get(ann, id)).toEqual(policy);
 });
 
-
 it('imports policies and acknowledgements, but opens no escalation', async () => {
   const { chat, store, ann, ben, cat, id, policies } = await start();
   await policies.set(ann, id, policy);

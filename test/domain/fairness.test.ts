@@ -176,5 +176,3 @@ it('few searches for names run at a time', async () => {
   holding = false;
   expect(most).toBe(2);
 });
-
-

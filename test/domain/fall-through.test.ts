@@ -328,4 +328,3 @@ it('folds the repeats to many people into one row each, and lists them in pages'
   } while (pageToken !== '');
   expect(counts).toEqual(numbers.map(() => 3));
 });
-

@@ -50,7 +50,6 @@ it('refuses a malformed kind, and content that does not fit', async () => {
     await expect(upload(ann, 'a', kind, type)).rejects.toMatchObject({ reason: 'FILE_KIND_INVALID' });
 });
 
-
 it.each([
   ['a new index', []],
   ['an index with fallback words', [oldName, 'Missed call']],

@@ -66,7 +66,6 @@ it('refuses bad names, too many folders and those of others, and leaves out form
 });
 
 it('erases folders with the account', async () => {
-
   const { chat, store, ben, group } = await start();
   await chat.folders.set(ben, await group('Ops'), await chat.folders.create(ben, 'Work'));
   await chat.accounts.delete(ben, { password });

@@ -85,10 +85,10 @@ it.each(['itself', 'through another node'])(
 );
 
 it('archiving is for administrators, and is logged once', async () => {
-const { chat, join } = await startChat();
+  const { chat, join } = await startChat();
   const ann = await join('ann');
   await chat.groups.create(ann, groupOf({ ...ops, join: 'open' }));
-const archive = async (readOnly: boolean, actor = operator) =>
+  const archive = async (readOnly: boolean, actor = operator) =>
     reasonOf(chat.groupAdministration.setReadOnly(actor, ops, readOnly));
   expect(await archive(true, actorOf(ann))).toBe('ADMINISTRATORS_ONLY');
   for (const readOnly of [true, true, false]) expect(await archive(readOnly)).toBe('none');

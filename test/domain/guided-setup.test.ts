@@ -33,7 +33,7 @@ it('keeps the progress of a new workspace until the guided setup is finished, wh
 
 it('never begins in an upgraded workspace', async () => {
   const { chat, join } = await startChat();
-await join('ann');
+  await join('ann');
   await chat.setup.initializeIfNew();
   await chat.setup.update(operator, { defaultLayout: 'standard', completeStep: 'name' });
   expect(await chat.setup.get(operator)).toEqual({ defaultLayout: 'standard', defaultGroups: [] });

@@ -76,7 +76,6 @@ it('a job that keeps failing has one alert, which shows its latest log', async (
   expect((await messages())[0]?.text).toContain('run 105');
 });
 
-
 it('a cron monitor expects each run, also from a clock that is a little ahead, and none on the weekend', async () => {
   const { addMonitor, clock, after } = await startMonitorWorld();
   const friday = Date.parse('2027-03-26T01:30Z');

@@ -47,7 +47,6 @@ it('refuses a bad declaration without leaving anything', async () => {
   expect(await auditIncidents(store)).toEqual([]);
 });
 
-
 it('gives one incident to people who declare at once through different nodes', async () => {
   const { ann, ben, cat, alert, addNode, listed } = await startIncidents();
   const people = await Promise.all(

@@ -292,9 +292,8 @@ it('sends no presses to other hooks, and forgets the failure of a press that is 
   await eventually('the failure is forgotten', async () => !(await fails()));
 });
 
-
 it("keeps a button's question, in an export too", async () => {
-const { store, send } = await start();
+  const { store, send } = await start();
   const asking = { ...yes, confirm: { title: 'Sure?', text: 'It goes\nlive.' } };
   expect((await send([asking])).content).toEqual({ type: 'buttons', buttons: [asking] });
   const long = { ...yes, confirm: { title: '', text: 'x'.repeat(301) } };

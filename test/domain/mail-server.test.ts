@@ -236,4 +236,3 @@ it('refuses OAuth2 settings that are incomplete or would expose a secret', async
   expect(await set({}, secrets, 'password')).toBe('MAIL_OAUTH_INVALID');
   expect((await chat.mailServers.get(owner)).server).toBeUndefined();
 });
-

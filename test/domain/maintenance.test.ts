@@ -48,4 +48,3 @@ it('is not prolonged by a clock that is set back, or by a store that cannot be r
   await expect(own.load()).rejects.toThrow('no majority');
   expect(own.current.size).toBe(0);
 });
-

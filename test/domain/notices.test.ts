@@ -231,4 +231,3 @@ it('waits for the end of quiet hours, unless urgent messages come through them',
   await round(hour);
   expect(pushes.map(({ notice }) => notice?.kind)).toEqual(['page-unreached', 'step-emptied']);
 });
-

@@ -259,7 +259,6 @@ it('has the past, the plan and all options in backups and exports', async () => 
   }
 });
 
-
 const name = fc.constantFrom('ann', 'ben', 'cat');
 const hours = (max: number) => fc.nat(max).map((n) => n * hour);
 const someLayer: fc.Arbitrary<Layer> = fc.record(

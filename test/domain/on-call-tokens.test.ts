@@ -14,7 +14,6 @@ async function start() {
   return { chat, store, clock, sessions: chat.sessions, ann: await join('ann') };
 }
 
-
 it('stays restricted when its row is written again, and ends with the other devices', async () => {
   const { store, clock, sessions, ann } = await start();
   const { token, session } = await sessions.opening.openOnCallToken(ann, 'ci');

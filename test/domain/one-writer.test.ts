@@ -200,7 +200,6 @@ describe('in a healthy cluster', () => {
     release();
     expect(new Set((await Promise.all(sends)).map(({ seq }) => seq)).size).toBe(1_401);
   });
-
 });
 
 describe('an operation that reaches the writer late', () => {

@@ -225,7 +225,6 @@ it('does not wait for its next round when many packed messages change', async ()
   });
 });
 
-
 it('refuses a page whose pack is out of reach, and goes on with everything else', async () => {
   const { chat, store, contents, ann, ben, id, another } = await start();
   const group = await newGroup(chat, ann, ['ben']);

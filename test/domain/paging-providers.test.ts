@@ -279,4 +279,3 @@ it('leaves the secret to the operator when secrets are rotated', async () => {
   expect(remaining).toContainEqual(expect.objectContaining({ id: 'paging_secrets', count: 1 }));
   expect(await addPushover()).toBe('none');
 });
-

@@ -144,7 +144,6 @@ describe('an urgent webhook', () => {
     await report('93%');
     expect(await states()).toEqual(['acknowledged', 'acknowledged', 'open']);
   });
-
 });
 
 it('a webhook for urgent alerts tells the channel once that other posts do not page', async () => {

@@ -238,4 +238,3 @@ it('keeps at most 1,000 messages, and nothing of a deleted account', async () =>
   const { results } = await store.read([partitions.user.of(ann.accountId)]);
   expect(results[0]).toEqual([]);
 });
-

@@ -1,8 +1,6 @@
 import { create } from '@bufbuild/protobuf';
 import { describe, expect, it } from 'vitest';
 import { EscalationPolicySchema } from '../../src/api/holdfast/v1/urgent_pb.js';
-import { readRow } from '../../src/chat/store-access/read-rows.js';
-import { tables } from '../../src/chat/tables/tables.js';
 import type { EscalationPolicy, UrgentTarget } from '../../src/model/content/urgent.js';
 import { decodePolicy, encodePolicy } from '../../src/wire/urgent.js';
 import { backupText, restoreText } from '../testkit/data/backup.js';
@@ -285,5 +283,4 @@ describe('a stored policy', () => {
       }
     }
   });
-
 });

@@ -30,10 +30,9 @@ it('tells other devices of a layout, copies it with the data, and erases it with
   await expect.poll(async () => store.count(partitions.user.of(ben.accountId))).toBe(0);
 });
 
-
 it('keeps the Standard layout in an export', async () => {
-const { chat, store, join } = await startChat();
-const ann = await join('ann');
+  const { chat, store, join } = await startChat();
+  const ann = await join('ann');
   await chat.preferences.setLayout(ann, 'standard');
   const [text, imported] = [await exportText(store), await openStore()];
   await importText(imported, text);

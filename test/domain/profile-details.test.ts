@@ -81,7 +81,6 @@ it('a device fills in the time zone only once, and never one that is hidden', as
   expect(await offer('Europe/Berlin')).toBeUndefined();
 });
 
-
 it("a guest sees nobody else's title, time zone or teams", async () => {
   const { chat, ann, join } = await startUpgraded();
   await chat.profiles.set(ann, { ...details, status: 'Away' });

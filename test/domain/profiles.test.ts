@@ -93,7 +93,6 @@ describe('a profile', () => {
     }
   });
 
-
   it('is gone with the account, also from a deletion that was begun only', async () => {
     const { chat, join, store } = await startPeople();
     const ann = await join('ann');

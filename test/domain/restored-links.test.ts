@@ -93,10 +93,10 @@ it('a backup of 0.4.0 keeps its links, and the operator is told', async () => {
     role: 'member',
     maxUses: 1,
     expireTime: undefined,
-});
-await setSchema(store, 6);
-const { copy, checked } = await restored(store);
-const next = (await startChat({ store: copy })).chat;
+  });
+  await setSchema(store, 6);
+  const { copy, checked } = await restored(store);
+  const next = (await startChat({ store: copy })).chat;
   expect(await reasonOf(next.accounts.create({ username: 'eve', password, invitation: code }))).toBe('none');
   expect(restoreNotes(checked.header, checked.revocable, false).lines).toEqual([
     expect.stringContaining('repeat any later changes to them: 1 workspace invitation.'),

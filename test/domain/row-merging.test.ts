@@ -69,7 +69,7 @@ it('merges positions, and changes nothing that people see', async () => {
 });
 
 it('merges by itself on a started node', async () => {
-  const { store, id, ann, ben } = await start( packing(new MemoryContents(), { interval: 20, poll: 20 }));
+  const { store, id, ann, ben } = await start(packing(new MemoryContents(), { interval: 20, poll: 20 }));
   await readThreads(ann, ben);
   await eventually(
     'a row is merged',
@@ -78,7 +78,7 @@ it('merges by itself on a started node', async () => {
 });
 
 it('counts the news of packed threads without any pack file', async () => {
-  const { store, chat, id, ann, ben } = await start( packing(new MemoryContents()));
+  const { store, chat, id, ann, ben } = await start(packing(new MemoryContents()));
   await readThreads(ann, ben);
   await sendMany(chat, [ann.caller], id, 300);
   await ben.readConversation(355);
@@ -93,7 +93,7 @@ it('counts the news of packed threads without any pack file', async () => {
 });
 
 it('packs and merges only rows that it has asked to have confirmed', async () => {
-  const { store, chat, id, ann, ben } = await start( packing(new MemoryContents()));
+  const { store, chat, id, ann, ben } = await start(packing(new MemoryContents()));
   await readThreads(ann, ben);
   await sendMany(chat, [ann.caller], id, 300);
   const read = store.read.bind(store);

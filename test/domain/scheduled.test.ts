@@ -373,7 +373,7 @@ it('refuses past times, bad ids and a message too many', async () => {
 const uuid = '3f9a1c07-b2e4-4c1d-9a55-0e6f7d8c9b1a';
 
 it('cancels a message whose ID is a UUID', async () => {
-const { chat, clock, join } = await startChat({ isMyTurn });
+  const { chat, clock, join } = await startChat({ isMyTurn });
   const ann = await join('ann');
   const request = { id: uuid, target: { username: 'ann' }, text: 'hi', sendTime: clock.now + hour };
   await chat.scheduled.schedule(ann, request);

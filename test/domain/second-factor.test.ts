@@ -110,7 +110,6 @@ it('stores at most 20 tickets, only after a right password, and deletes expired 
   expect(await stored()).toBe(0);
 });
 
-
 it('a ticket ends with the password', async () => {
   const { chat, ann, code, attempt } = await world();
   const { ticket } = await stepOf(attempt({}));

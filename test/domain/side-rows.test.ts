@@ -71,7 +71,7 @@ it('adds the side rows to packs of version 0.3, which have only messages', async
   const { store, chat, ben, conversationId, another } = await startGroup();
   const history = await historyOf(chat, ben, conversationId);
   const writePack = Reflect.get(PackWriter.prototype, 'write');
-const withoutSideRows = vi.spyOn(PackWriter.prototype, 'write');
+  const withoutSideRows = vi.spyOn(PackWriter.prototype, 'write');
   withoutSideRows.mockImplementation(async function (this: PackWriter, id, number, upTo) {
     return writePack.call(this, id, number, upTo);
   });

@@ -10,7 +10,7 @@ import { storeOver } from '../testkit/store/store-over.js';
 
 const day = 86_400_000;
 
-async function start() {
+function start() {
   const inner = new MemoryStore();
   const world = { now: 1_700_000_000_000, isConfirmed: true, isDown: false };
   // A full store, which accepts only what may use the reserve.
@@ -28,7 +28,7 @@ async function start() {
 }
 
 it('accepts a token on every node, for its purpose and with its own signature only', async () => {
-  const { node } = await start();
+  const { node } = start();
   const signer = node();
   const [token, other] = await Promise.all([signer.seal('file', ['a']), signer.seal('file', ['b'])]);
   expect(await node().open('file', token)).toEqual(['a']);
@@ -39,13 +39,13 @@ it('accepts a token on every node, for its purpose and with its own signature on
 });
 
 it('refuses a token that is sealed but not signed', async () => {
-  const tokens = (await start()).node();
+  const tokens = start().node();
   const token = await tokens.seal('file', ['a']);
   expect(await tokens.open('file', token.slice(0, token.lastIndexOf('.')))).toBeUndefined();
 });
 
 it('stores one key a day, keeps it for the longest token, and deletes it by confirmed time', async () => {
-  const { world, node, keyCount } = await start();
+  const { world, node, keyCount } = start();
   const signer = node();
   const [first] = await Promise.all([signer.seal('file', ['a']), signer.seal('file', ['b'])]);
   expect(await keyCount()).toBe(1);
@@ -62,7 +62,7 @@ it('stores one key a day, keeps it for the longest token, and deletes it by conf
 });
 
 it('signs nothing with a key that could not be stored, and tries again', async () => {
-  const { world, node } = await start();
+  const { world, node } = start();
   await node().seal('file', []);
   const signer = node();
   world.isDown = true;
@@ -72,7 +72,7 @@ it('signs nothing with a key that could not be stored, and tries again', async (
 });
 
 it('ends all tokens with the shared secret', async () => {
-  const { store, node } = await start();
+  const { store, node } = start();
   const token = await node().seal('file', ['a']);
   await store.commit({
     reserve: true,

@@ -103,8 +103,8 @@ it('holds the limit when two nodes add at once, but drops no sticker of 0.3', as
 });
 
 it('takes over a sticker among the notes before retention deletes it', async () => {
-const { chat, ann, note, send, isDeleted } = await start({
-retention: { first: 1, interval: 5, maxMessages: 1 },
+  const { chat, ann, note, send, isDeleted } = await start({
+    retention: { first: 1, interval: 5, maxMessages: 1 },
   });
   const [sticker, captioned] = [await note(1), await note(2, 'look')];
   await send(ann, 'ann', { text: 'last' });

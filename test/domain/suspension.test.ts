@@ -70,7 +70,6 @@ it('lists the stored role and the cause, and leaves the link as it is', async ()
   ]);
 });
 
-
 it('exports and backups carry a suspension, and deleting the account removes it', async () => {
   const { one, store, ann, leave } = await withOwners();
   await leave('ann');

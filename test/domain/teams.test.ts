@@ -144,4 +144,3 @@ it('survives an export and a backup', async () => {
     expect(await exportText(copy)).toContain('"teams":[{"name":"oncall"');
   }
 });
-

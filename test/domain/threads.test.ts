@@ -150,7 +150,6 @@ it('refuses what has no place in a thread', async () => {
   ]);
 });
 
-
 it('`in:thread` finds answers, also moved ones, and words find titles', async () => {
   const { chat, ann, ben, root } = await world({ search: { index: directIndex() } });
   const found = async (query: string) =>

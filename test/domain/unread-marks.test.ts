@@ -91,4 +91,3 @@ it('marks all as read, with threads, but not what arrives meanwhile', async () =
     group: { threadCounts: { news: { threadCount: 0 } } },
   });
 });
-

@@ -50,7 +50,6 @@ it('previews the people whom a send addresses', async () => {
   await expectRefusal(chat.messages.previewUrgent(ben, id, ''), 'URGENT_DENIED');
 });
 
-
 it('the first acknowledgement ends it for all, also in a thread and after an edit', async () => {
   const { chat, store, join, ben, cat, dan, send } = await startUrgent();
   const root = await send('root', { content: undefined });

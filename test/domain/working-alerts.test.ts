@@ -285,7 +285,6 @@ it('refuses bad requests', async () => {
   await expectRefusal(chat.urgent.snooze(cat, once(sent), 60), 'URGENT_ACTIONS_TOO_MANY');
 });
 
-
 it('an acknowledgment of an earlier opening leaves the new one ringing', async () => {
   const { chat, cat, dan, send, pass, notified, summary } = await world();
   const sent = await send('@cat fire');
@@ -306,7 +305,6 @@ it('an acknowledgment of an earlier opening leaves the new one ringing', async (
   expect(await chat.acknowledgeTokens.redeem(token)).toBe(true);
   expect(await summary(sent)).toMatchObject({ state: 'acknowledged', endedBy: 'dan' });
 });
-
 
 it('the running job pages at a handoff and for an override, without waiting for a repeat', async () => {
   const { store, clock, ann, cat, dan, outside, send, setPolicy, addPhone, settle } = await startPaging();

@@ -30,7 +30,7 @@ import { temporaryFolder } from '../testkit/temporary-folder.js';
 const [hour, day] = [3_600_000, 86_400_000];
 
 /** Ann has sent three files of 1,000 bytes to a channel with Ben. The clock ends before the time of a test's backup. */
-async function start({  pictures = noPictures, wrap = (store: Store) => store } = {}) {
+async function start({ pictures = noPictures, wrap = (store: Store) => store } = {}) {
   const [store, contents] = [new MemoryStore(), new Bucket()];
   const { files, packs } = packing(contents, { inBucket: true });
   const clock = { now: 1_700_000_000_000 - 20 * day };
@@ -65,15 +65,15 @@ async function start({  pictures = noPictures, wrap = (store: Store) => store } 
 
 it('packs an upload a week after its last use', async () => {
   const { store, chat, clock, ann, send } = await start();
-const counts = async () =>
+  const counts = async () =>
     Promise.all(
       [unpackedUploads, quotaTables.file.range(ann.accountId), allBlocks].map((range) => store.count(range)),
     );
   await uploadTo(chat, ann);
   clock.now += 6 * day;
-await chat.rowMerger.round();
-expect(await counts()).toEqual([11, 4, 0]);
-clock.now += 2 * day;
+  await chat.rowMerger.round();
+  expect(await counts()).toEqual([11, 4, 0]);
+  clock.now += 2 * day;
   await send();
   clock.now += 6 * day;
   await chat.rowMerger.round();

@@ -222,12 +222,7 @@ export class Packer {
     return upTo;
   }
 
-  private async write(
-    id: string,
-    number: number,
-    upTo: number,
-    side: SideUpdate,
-  ): Promise<boolean> {
+  private async write(id: string, number: number, upTo: number, side: SideUpdate): Promise<boolean> {
     const growth = await this.writer.write(id, number, upTo, side);
     if (!growth) return false;
     this.pace.notePacked(growth.messages);

@@ -74,7 +74,9 @@ export async function createConversation(request: SlackCall): Promise<object> {
     usernames: [],
     clientGroupId: randomUUID(),
   } as const;
-  const created = await settle(async () => call.chat.bots.createGroup(caller, { ...group, preview: join === 'open' }));
+  const created = await settle(async () =>
+    call.chat.bots.createGroup(caller, { ...group, preview: join === 'open' }),
+  );
   return { channel: channelJson(request, created) };
 }
 

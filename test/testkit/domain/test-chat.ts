@@ -41,7 +41,7 @@ export async function startChat(
 ): Promise<TestChat> {
   const store = options.store ?? (await LmdbStore.open({ folder: await temporaryFolder() }));
   // Like a server, the chat never runs on a schema below 8.
-await raiseSchema(store, options.store ? 8 : newestSchema);
+  await raiseSchema(store, options.store ? 8 : newestSchema);
   const clock: TestClock = options.clock ?? { now: 1_700_000_000_000 };
   const chat = createChat(
     {

@@ -123,8 +123,7 @@ export type ImportedPerson = Message<"holdfast.v1.ImportedPerson"> & {
   sameAs: string;
 
   /**
-   * The job title and the IANA time zone of a new account. They are skipped if they aren't valid, or while an upgrade
-   * is unfinished.
+   * The job title and the IANA time zone of a new account. They are skipped if they aren't valid.
    *
    * @generated from field: string title = 8;
    */

@@ -151,7 +151,7 @@ export type SetProfileRequest = Message<"holdfast.v1.SetProfileRequest"> & {
 
   /**
    * The device's time zone. It is stored only if the caller has neither set nor hidden a time zone. It is ignored if
-   * the server doesn't recognize it, or while an upgrade is unfinished.
+   * the server doesn't recognize it.
    *
    * @generated from field: string default_time_zone = 7;
    */

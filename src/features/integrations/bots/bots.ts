@@ -145,7 +145,7 @@ export class Bots {
     assertNotSilenced(caller);
     const { store, now, random } = this.parts.context;
     const { bot } = await this.own(caller, request);
-    const settings = checkedToken( caller, request);
+    const settings = checkedToken(caller, request);
     if (bot.tokens.length >= maxTokens) throw new ChatError(botReasons.BOT_TOKENS_TOO_MANY);
     const { token, sessionId: id } = newSessionToken(bot.accountId, random);
     const shown = { id, ...settings, createTime: now() };
@@ -180,7 +180,7 @@ export class Bots {
     const { store, now, random } = this.parts.context;
     const { conversationId: groupId } = request;
     const { bot, access } = await this.own(caller, request);
-    const wish = checkedHook( this.parts.hookClient, request);
+    const wish = checkedHook(this.parts.hookClient, request);
     const rows = await readRows(store, botTables.hook.range(groupId));
     if (rows.length >= maxHooks) throw new ChatError(botReasons.HOOKS_TOO_MANY);
     // A command is the id of its hook, so the check of the commit keeps it unique.

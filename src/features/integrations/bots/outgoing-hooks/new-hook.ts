@@ -11,10 +11,7 @@ export const freshHook = {
 } as const;
 
 /** The settings in the form that is stored. Throws a refusal for invalid ones. */
-export function checkedHook(
-  hookClient: HookClient,
-  { url, withBots, ...wish }: HookSettings,
-): HookSettings {
+export function checkedHook(hookClient: HookClient, { url, withBots, ...wish }: HookSettings): HookSettings {
   const command = wish.command.replace(/^\//, '');
   const events = hookEvents.filter((one) => wish.events.includes(one));
   if ((wish.command === '') === (events.length === 0)) throw new ChatError(botReasons.HOOK_EVENTS_INVALID);

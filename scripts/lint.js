@@ -7,6 +7,7 @@ import { delimiter, join } from 'node:path';
 import { featureErrors } from './feature-rules.js';
 import { arrowErrors, importRules, layoutErrors, readTree } from './import-rules.js';
 import { olderScripts, uncheckedScripts } from './older-scripts.js';
+import { gateErrors } from './schema-gates.js';
 import { root } from './setup.js';
 
 // The strict and the stylistic sets of typescript-eslint, which the linter does not know by these names.
@@ -128,6 +129,7 @@ const errors = [
   ...arrowErrors(),
   ...layoutErrors(tree),
   ...featureErrors(root, tree),
+  ...gateErrors(root, tree),
   ...uncheckedScripts(root),
 ];
 for (const error of errors) process.stderr.write(`${error}\n`);

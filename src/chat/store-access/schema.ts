@@ -16,7 +16,6 @@ export const oldestServedSchema = 8;
 
 /** The first schema that permits each of these fields and behaviors. A new kind of row has `sinceSchema` in its table. */
 export const firstSchemaWith = {
-  processTokens: 7,
   quietEscalations: 9,
 } as const;
 

@@ -10,7 +10,7 @@ import type { RecordType } from './record.js';
 export type TableOptions<K extends KeyPart[], T> = {
   readonly key: KeyLayout<K>;
   readonly record: RecordType<T>;
-  /** The first schema in which all nodes know the table. `transact` writes no row before. Default: 1. */
+  /** The first schema in which all nodes know the table. `transact` writes no row before. Omit it once the schema is released. */
   readonly sinceSchema?: number;
   /**
    * false: backups leave the rows out. 'lasting': they are numerous and seldom change, so a repository stores them

@@ -46,7 +46,6 @@ export const acmeTables = {
   account: defineTable({
     key: keyIn.acme<[directory: string]>('a'),
     record: defineRecord<{ readonly key: string }>('ACME account', { key: text }),
-    sinceSchema: 6,
   }),
   certificate: defineTable({
     key: keyIn.acme<[name: string]>('c'),
@@ -55,7 +54,6 @@ export const acmeTables = {
       chain: text,
       key: text,
     }),
-    sinceSchema: 6,
   }),
   order: defineTable({
     key: keyIn.acme<[name: string]>('o'),
@@ -71,6 +69,5 @@ export const acmeTables = {
       retryTime: number,
       blockedUntil: number,
     }),
-    sinceSchema: 6,
   }),
 };

@@ -71,7 +71,6 @@ export const scheduleTable = defineTable({
     verifiedTime: since(2, number, 0),
     disk: optionalSince(3, kinds.oneOf('', 'other', 'data', 'fallen-back'), ''),
   }),
-  sinceSchema: 6,
 });
 
 /** The first scheduled time after the last good backup. It is in the past if a backup was missed. */

@@ -4,7 +4,7 @@ import type { ChatContext } from '../../../src/chat/context/chat-context.js';
 import type { Caller, Event, Kinds, Page } from '../../../src/chat/context/types.js';
 import { createChat } from '../../../src/features/create-chat.js';
 import type { Chat, ChatOptions } from '../../../src/features/create-chat.js';
-import { newestSchema, raiseSchema } from '../../../src/chat/store-access/schema.js';
+import { newestSchema, oldestServedSchema, raiseSchema } from '../../../src/chat/store-access/schema.js';
 import type { Store } from '../../../src/storage/kv/store.js';
 import { LmdbStore } from '../../../src/storage/lmdb/lmdb-store.js';
 import { temporaryFolder } from '../temporary-folder.js';
@@ -40,8 +40,8 @@ export async function startChat(
   } = {},
 ): Promise<TestChat> {
   const store = options.store ?? (await LmdbStore.open({ folder: await temporaryFolder() }));
-  // Like a server, the chat never runs on a schema below 8.
-  await raiseSchema(store, options.store ? 8 : newestSchema);
+  // Like a server, the chat never runs on an older schema.
+  await raiseSchema(store, options.store ? oldestServedSchema : newestSchema);
   const clock: TestClock = options.clock ?? { now: 1_700_000_000_000 };
   const chat = createChat(
     {

@@ -18,7 +18,6 @@ const mostParts = 190;
 
 const none: Blocks = { blockers: [], readable: [] };
 
-/** Uses the oldest version that can hold the head, because older programs may read it. */
 export function encodeHead(
   record: Omit<HeadRecord, keyof Blocks | 'epoch' | 'threadTurn'> & Partial<HeadRecord>,
 ): Uint8Array {

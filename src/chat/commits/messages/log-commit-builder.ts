@@ -184,8 +184,7 @@ export abstract class LogCommitBuilder<
     // An import writes the annotations of its messages itself, so the writer must not remember them as having none.
     if (isImported(record)) return;
     if (record.replyTo > 0 || record.forwardedFrom !== null || record.files.length > 0 || record.content) {
-      // Marks messages that older programs can't read, so that they can be found without reading all
-      // messages.
+      // Exports find urgent messages by this row. 0.6.0 also chooses an export's version by the others.
       const value = tables.annotation.encode(firstAnnotation(record));
       this.writes.push({ type: 'put', key: tables.annotation.key(conversationId, seq), value });
     }

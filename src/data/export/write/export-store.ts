@@ -7,7 +7,7 @@ import { tables } from '../../../chat/tables/tables.js';
 import { LegalHoldList } from '../../../chat/service/legal-hold-list.js';
 import { importUnfinished } from '../../../chat/store-access/import-state.js';
 import { readRow } from '../../../chat/store-access/read-rows.js';
-import { newestSchema, readSchema } from '../../../chat/store-access/schema.js';
+import { readSchema } from '../../../chat/store-access/schema.js';
 import type { BlobStore } from '../../../storage/blobs/blob-store.js';
 import { noBlobs } from '../../../storage/blobs/no-blobs.js';
 import type { Moment } from '../../../storage/kv/moment.js';
@@ -54,7 +54,7 @@ export async function* exportStore(
   try {
     const ending = await endingGroups(reader);
     // During a hold, the previous release must be able to import the file.
-    const version = (await readSchema(reader)) < newestSchema ? previousFormatVersion : formatVersion;
+    const version = (await readSchema(reader)) < formatVersion ? previousFormatVersion : formatVersion;
     yield { type: 'header', format: formatName, version, export_time: isoTime(options.now()) };
     yield* exportAccounts(reader);
     yield* exportConversations(reader, ending, await LegalHoldList.read(reader));

@@ -81,7 +81,6 @@ it('takes no participants from the sender, and no record from somebody who canno
   expect((await read()).content).toEqual({ type: 'call', video: false });
 });
 
-
 it('keeps the participants in an export, and leaves out a deleted account', async () => {
   const { chat, store, ann, ben, record, read } = await startCall();
   await record(ben);

@@ -183,7 +183,6 @@ it('a page of the conversation skips a long thread', async () => {
   expect(bodyOf(await exportText(copy))).toEqual(bodyOf(exported));
 });
 
-
 it("a push names the thread in a field that 0.4.0 does not take for a channel's", async () => {
   const { ben, root } = await world();
   const messages = [await ben.answer(root, 'a'), await ben.send('b')];

@@ -1,7 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import type { Caller } from '../../src/chat/context/types.js';
-import { deleteRows } from '../../src/chat/store-access/transaction.js';
+import { readRows } from '../../src/chat/store-access/read-rows.js';
+import { deleteRows, transact } from '../../src/chat/store-access/transaction.js';
+import { alertTables } from '../../src/features/paging/alerts/tables.js';
 import { integrationTables } from '../../src/features/integrations/webhooks/tables.js';
 import { pagerDutyEvent } from '../../src/features/integrations/webhooks/formats/pagerduty-event.js';
 import type { PathStage } from '../../src/model/content/escalation-paths.js';
@@ -185,9 +187,11 @@ describe('a source', () => {
     expect(await problems()).toEqual(['postsOnly']);
     const event = { event_action: 'trigger', dedup_key: 'disk', payload: { summary: 'disk' } };
     await chat.webhooks.enqueue(await chat.sessions.authenticate(token), pagerDutyEvent(event));
-    // 0.5.0 kept no log of requests.
+    // 0.5.0 kept no log of requests, and its alerts don't name their channel.
     const { accountId } = await chat.sessions.authenticate(token);
     await deleteRows(store, [integrationTables.request.range(accountId)]);
+    for (const row of await readRows(store, alertTables.post.range(accountId)))
+      await transact(store, (tx) => tx.put(row, { ...row.record, groupId: '' }));
     expect(await problems()).toEqual(['pages']);
   });
 

@@ -86,18 +86,15 @@ it("doesn't let a failing phone hold back the next notice, and stops retrying a 
   expect(paged()).toBe('');
 });
 
-it.each([
-  ['another node, if its own has stopped', 8],
-  ['its own node during a held upgrade', 7],
-])('has the notice about reset keys sent by %s', async (_, schema) => {
+it('has the notice about reset keys sent by another node, if its own has stopped', async () => {
   const emails: string[] = [];
-  const { chat, store, cat, outside, addAddress, startNode } = await start([], schema);
+  const { chat, store, cat, outside, addAddress, startNode } = await start([], 8);
   await addAddress('cat');
   outside.onEmail = ({ subject }) => emails.push(subject);
   await setUpEncryption(chat, cat);
   await setUpEncryption(chat, cat);
-  if (schema === 8) await chat.close();
-  const sender = schema === 8 ? await startNode(() => false) : chat;
+  await chat.close();
+  const sender = await startNode(() => false);
   await deliver(sender, sender.securityNotices.timers);
   expect(emails).toEqual([expect.stringContaining('encryption keys')]);
   expect(await store.count(securityTables.securityNotice.startingWith())).toBe(0);

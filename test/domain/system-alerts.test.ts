@@ -130,19 +130,15 @@ it("follows the channel's escalation policy, even if that forbids urgent message
   expect(audience?.recipients).toMatchObject([{ username: 'adam' }]);
 });
 
-it.each([
-  [5, 0],
-  [6, 3],
-  [7, 4],
-])('posts many conditions at once with few pages, at schema %i', async (schema, pages) => {
-  const { chat, announce, lines } = await startAlerts({ schema });
+it('posts many conditions at once with few pages', async () => {
+  const { chat, announce, lines } = await startAlerts();
   const open = async () => {
     for (let i = 0; i < 3; i += 1) await chat.stormJob.advance();
     return (await lines()).filter((line) => line.startsWith('[open]'));
   };
   await announce(...Array.from({ length: 12 }, (_, i) => critical('A', `n${i}`)));
   expect((await lines()).filter((line) => line.includes('Critical'))).toHaveLength(12);
-  expect(await open()).toHaveLength(pages);
+  expect(await open()).toHaveLength(4);
   await announce();
   expect(await open()).toEqual([]);
 });

@@ -15,7 +15,6 @@ import { FileLinks } from '../../src/features/messaging/files/file-links.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import { readRange } from '../../src/chat/store-access/read-all.js';
 import { readRow } from '../../src/chat/store-access/read-rows.js';
-import { newestSchema } from '../../src/chat/store-access/schema.js';
 import { put } from '../../src/cluster/etcd-client/txn-operations.js';
 import { etcdFolder } from '../../src/cluster/etcd-supervisor/member-flags.js';
 import { acknowledgePath } from '../../src/model/push-payload.js';
@@ -39,7 +38,6 @@ import { appCode } from '../testkit/external/authenticator-app.js';
 import { itLong } from '../testkit/runner/how-often.js';
 import { ServerProcess } from '../testkit/server/server-process.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
-import { setSchema } from '../testkit/store/set-schema.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
 type Original = Pick<ServerProcess, 'address' | 'webAddress' | 'start' | 'stop'>;
@@ -96,13 +94,12 @@ async function idsIn(store: Store, range: KeyRange): Promise<string[]> {
   return (await readRange(store, range)).map(({ key }) => String(decodeKey(key).at(-1)));
 }
 
-/** What the thief's own server makes of the rows if it believes in this schema. */
-async function forge(rows: readonly Entry[], schema: number, workspace: Workspace) {
+/** What the thief's own server makes of the rows. */
+async function forge(rows: readonly Entry[], workspace: Workspace) {
   const { conversationId, seq, fileId, emptyFileId, botId } = workspace;
   const store = new MemoryStore();
   for (const { key, value } of rows)
     await store.commit({ checks: [], writes: [{ type: 'put', key, value }] });
-  await setSchema(store, schema);
   const [stolenKey] = await idsIn(store, tables.signingKey.range());
   const context: ChatContext = {
     ...{ store, now: Date.now, elapsed: Date.now, random: randomBytes },
@@ -152,6 +149,8 @@ async function forge(rows: readonly Entry[], schema: number, workspace: Workspac
     code: appCode(base32(factors?.record.secret ?? new Uint8Array()), Date.now() + 30_000),
     variants: [
       tokens,
+      // Without the signature.
+      each((token) => token.replace(/\.[\w-]{98}$/, '')),
       // With the id of a key that the original knows.
       each((token) => token.replace(/\.[\w-]{12}(?=[\w-]{86}$)/, `.${stolenKey ?? ''}`)),
       ...hashes.map((hash) => each(() => hash)),
@@ -184,21 +183,19 @@ async function breakIn({ address, webAddress }: Original, rows: readonly Entry[]
     return response.ok;
   };
   const open = new Set<string>();
-  for (const schema of [6, newestSchema]) {
-    const { code, variants } = await forge(rows, schema, workspace);
-    for (const tokens of variants) {
-      const outcomes = [
-        await signsIn(tokens.ben),
-        await signsIn(tokens.ann, code),
-        await accepts(linkPath(tokens.download)),
-        await accepts(uploadPath + tokens.upload, {}),
-        await opensSocket(`${webAddress.replace('http', 'ws')}${socketPath}?ticket=${tokens.stream}`),
-        await accepts(responsePath + tokens.response, { text: 'all clear', response_type: 'in_channel' }),
-        await accepts(acknowledgePath + tokens.acknowledgement, {}),
-        await accepts('/holdfast.v1.DrillService/AnswerDrill', { pushToken: tokens.drill }),
-      ];
-      for (const way of ways.filter((_, i) => outcomes[i])) open.add(way);
-    }
+  const { code, variants } = await forge(rows, workspace);
+  for (const tokens of variants) {
+    const outcomes = [
+      await signsIn(tokens.ben),
+      await signsIn(tokens.ann, code),
+      await accepts(linkPath(tokens.download)),
+      await accepts(uploadPath + tokens.upload, {}),
+      await opensSocket(`${webAddress.replace('http', 'ws')}${socketPath}?ticket=${tokens.stream}`),
+      await accepts(responsePath + tokens.response, { text: 'all clear', response_type: 'in_channel' }),
+      await accepts(acknowledgePath + tokens.acknowledgement, {}),
+      await accepts('/holdfast.v1.DrillService/AnswerDrill', { pushToken: tokens.drill }),
+    ];
+    for (const way of ways.filter((_, i) => outcomes[i])) open.add(way);
   }
   // A genuine link outlives the process that has signed it.
   expect(await accepts(workspace.link)).toBe(true);

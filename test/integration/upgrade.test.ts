@@ -14,6 +14,7 @@ import { chunksOf, exportText } from '../testkit/data/transfer.js';
 import { password, say, startChat } from '../testkit/domain/test-chat.js';
 import { startServer } from '../testkit/server/running-server.js';
 import { ServerProcess, program } from '../testkit/server/server-process.js';
+import { setSchema } from '../testkit/store/set-schema.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
 const backup = `before-schema-${newestSchema}.backup`;
@@ -29,6 +30,7 @@ async function oldData(texts: readonly string[]) {
   const { token } = await chat.sessions.login({ username: 'ann', password, deviceName: 'phone' });
   const exported = await exportText(store);
   await chat.close();
+  await setSchema(store, 1);
   await store.close();
   return { folder, token, exported };
 }

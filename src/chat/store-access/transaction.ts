@@ -34,7 +34,7 @@ export class Transaction {
   private readonly writes: Write[] = [];
   private reserve: boolean | number = false;
   private canWait = false;
-  private schema = 1;
+  private schema = 0;
 
   constructor(private readonly store: Committer) {}
 
@@ -62,7 +62,7 @@ export class Transaction {
 
   put<K extends KeyPart[], T>(place: RowRef<K, T>, record: NoInfer<T>, options: PutOptions = {}): void {
     const { erase } = options;
-    this.schema = Math.max(this.schema, place.table.sinceSchema);
+    this.schema = Math.max(this.schema, place.table.options.sinceSchema ?? 0);
     this.writes.push({ type: 'put', ...place.with(record), ...(erase && { erase }) });
   }
 
@@ -122,7 +122,7 @@ export class Transaction {
   async commit(options?: RequestOptions): Promise<CommitResult> {
     const { store, checks, writes, reserve, canWait, schema } = this;
     if (writes.length === 0) return { ok: true, revision: 0 };
-    if (schema > 1) await requireSchema(store, schema, options);
+    if (schema > 0) await requireSchema(store, schema, options);
     return store.commit(
       { checks, writes, ...(reserve && { reserve }), ...(canWait && { canWait }) },
       options,

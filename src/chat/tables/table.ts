@@ -71,17 +71,15 @@ type Prefix<K extends KeyPart[]> = K extends [...infer Head extends KeyPart[], K
 export class Table<K extends KeyPart[], T> implements RecordType<T> {
   /** The partition's letter and the kind, such as 'up'. */
   readonly name: string;
-  readonly sinceSchema: number;
   readonly changeEvent: ChangeEvent<K, T> | undefined;
   /** The encoded parts before the partition's id, and after it. */
   private readonly start: Key;
   private readonly afterId: Key;
 
   constructor(readonly options: TableOptions<K, T>) {
-    const { key, sinceSchema = 1, changeEvent } = options;
+    const { key, changeEvent } = options;
     const { partition, constant, hasId } = key;
     this.name = partition.letter + (constant.at(-1) ?? '');
-    this.sinceSchema = sinceSchema;
     this.changeEvent = typeof changeEvent === 'string' ? { list: changeEvent } : changeEvent;
     if (this.changeEvent && !hasAudience(this.changeEvent, key))
       throw new TypeError(`the change event of the table '${this.name}' does not say who is told`);

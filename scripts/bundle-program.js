@@ -66,7 +66,8 @@ async function bundleModules(folder) {
   const bundle = await rolldown({
     input: Object.fromEntries(paths.map((path) => [path.replace(/\.js$/, ''), join(folder, path)])),
     platform: 'node',
-    external: isExternal,
+    // Only other packages depend on these, so a project may not be able to resolve them.
+    external: (id) => !/^@(noble|scure)\//.test(id) && isExternal(id),
   });
   const dir = join(folder, 'modules');
   const { output } = await bundle.write({ dir, format: 'esm', cleanDir: true });

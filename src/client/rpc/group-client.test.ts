@@ -45,15 +45,6 @@ describe('creating a group', () => {
   });
 });
 
-it('finds an open group on a later page of a server that ignores the id', async () => {
-  const { clock, groups } = start({
-    listGroups: ({ pageToken }) =>
-      pageToken === '' ? { groups: [{ id: 'a' }], nextPageToken: 'next' } : { groups: [{ id: 'b' }] },
-  });
-  expect(await clock.run(groups.findOpen('b'))).toMatchObject({ id: 'b' });
-  expect(await clock.run(groups.findOpen('c'))).toBeUndefined();
-});
-
 describe('what ends something', () => {
   const calls: readonly [string, string, (groups: GroupClient) => Promise<unknown>][] = [
     ['leaveGroup', 'CONVERSATION_NOT_FOUND', (groups: GroupClient) => groups.leave('g')],

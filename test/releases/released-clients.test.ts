@@ -11,7 +11,10 @@ it('accepts the scheme that follows a rewind', () => {
 
 it('reads a cache with an encrypted conversation', () => {
   const overview = { format: 1_003, used: [] };
-  expect(parseCache(new Map([[overviewName, JSON.stringify(overview)]]))).toEqual({ overview, timelines: [] });
+  expect(parseCache(new Map([[overviewName, JSON.stringify(overview)]]))).toEqual({
+    overview,
+    timelines: [],
+  });
 });
 
 it('reads the offline copy of an encrypted conversation as writable', async () => {

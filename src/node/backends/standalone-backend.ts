@@ -7,7 +7,7 @@ import { nothingMissing } from '../../chat/blob-replication/blob-reconciler.js';
 import type { MissingBlobs } from '../../chat/blob-replication/blob-reconciler.js';
 import { importUnfinished } from '../../chat/store-access/import-state.js';
 import { readIncarnation } from '../../chat/store-access/incarnation.js';
-import { newestSchema, raiseSchema, readSchema, requireKnownSchema } from '../../chat/store-access/schema.js';
+import { newestSchema, raiseSchema, readSchema } from '../../chat/store-access/schema.js';
 import { Job } from '../../platform/jobs/job.js';
 import { timeZoneData } from '../../platform/time/time-zone.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
@@ -37,7 +37,7 @@ import { DamagedRows } from '../repair/damaged-rows.js';
 import type { Addresses } from '../../rpc/request-context.js';
 import type { Cluster, ClusterStatus, NodeStatus, ChatReports } from '../status/cluster.js';
 import type { Backend } from './backend.js';
-import { migrateSingle } from '../migrations/migrate-single.js';
+import { migrateSingle, requireUsableData } from '../migrations/migrate-single.js';
 import type { SingleMigrationOptions } from '../migrations/migrate-single.js';
 import { UpgradeHold } from '../migrations/upgrade-hold.js';
 
@@ -134,7 +134,7 @@ export class StandaloneBackend implements Backend, Cluster {
     const damaged = new DamagedRows(nodeId);
     const store = await LmdbStore.open({
       folder,
-      accept: requireKnownSchema,
+      accept: async (data) => requireUsableData(data, folder),
       onFault,
       onDamage: damaged.note,
       observe,

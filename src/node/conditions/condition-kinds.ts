@@ -51,8 +51,8 @@ export const conditionKinds: Readonly<Record<string, ConditionKind>> = {
   DATABASE_FULL: { delay: 0, hides: ['DATABASE_LOW'], alerts: ['HoldfastSpaceFull'] },
   UPGRADE_BLOCKED: {
     urgency: 'halt',
-    hides: ['NODE_DOWN'],
-    hidesEverywhere: ['NO_MAJORITY', 'NO_FAULT_TOLERANCE', ...needsStore],
+    // A node that stays out of Raft sees no other node.
+    hidesEverywhere: ['NODE_DOWN', 'NO_MAJORITY', 'NO_FAULT_TOLERANCE', ...needsStore],
   },
   PAGES_REFUSED: { delay: 0 },
   WORKSPACE_EMPTY: { delay: 0 },

@@ -1,5 +1,11 @@
 import type { Logger } from 'pino';
-import { newestSchema, oldestServedSchema, raiseSchema, readSchema } from '../../chat/store-access/schema.js';
+import {
+  newestSchema,
+  oldestServedSchema,
+  raiseSchema,
+  readSchema,
+  requireKnownSchema,
+} from '../../chat/store-access/schema.js';
 import { tables } from '../../chat/tables/tables.js';
 import { StartError } from '../../process/start-error.js';
 import type { Store } from '../../storage/kv/store.js';
@@ -16,7 +22,7 @@ export type SingleMigrationOptions = {
 
 /**
  * Backs up a single server's data, and raises it to the newest schema. If that is held or fails, data with a served schema stays
- * as it is. For older data, it throws StartError and changes nothing.
+ * as it is. For older data, it throws StartError.
  */
 export async function migrateSingle(store: LmdbStore, options: SingleMigrationOptions): Promise<void> {
   const schema = await readSchema(store);
@@ -27,11 +33,21 @@ export async function migrateSingle(store: LmdbStore, options: SingleMigrationOp
     await migrate(store, schema, options).catch((err: unknown) =>
       options.logger.warn({ err, schema }, 'the data upgrade is postponed until the next start'),
     );
-  } else if (!(await migrate(store, schema, options)))
-    throw new StartError(
-      `the upgrade is on hold, but this version cannot run on data with schema ${schema}. ` +
-        `To end the hold, run "holdfast upgrade finalize". To keep it, go back to ${releaseFor(schema)}.`,
-    );
+  } else if (!(await migrate(store, schema, options))) throw heldError(schema);
+}
+
+/** Throws SchemaError or StartError for data that may not be migrated. Call it before the store is opened for writing. */
+export async function requireUsableData(store: Pick<Store, 'read'>, serverData: string): Promise<void> {
+  await requireKnownSchema(store);
+  const schema = await readSchema(store);
+  if (schema < oldestServedSchema && isInForce(await readHold(serverData), schema)) throw heldError(schema);
+}
+
+function heldError(schema: number): StartError {
+  return new StartError(
+    `the upgrade is on hold, but this version cannot run on data with schema ${schema}. ` +
+      `To end the hold, run "holdfast upgrade finalize". To keep it, go back to ${releaseFor(schema)}.`,
+  );
 }
 
 /** Returns false if the upgrade is held. */

@@ -1,7 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import { BotMembers } from '../../src/features/integrations/bots/accounts/bot-members.js';
 import type { Caller, Target } from '../../src/chat/context/types.js';
-import { botTables } from '../../src/features/integrations/bots/tables.js';
 import { requireRequestInReach } from '../../src/rpc/auth/bot-reach.js';
 import { bodyOf, exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { startChat } from '../testkit/domain/test-chat.js';

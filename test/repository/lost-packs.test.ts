@@ -6,7 +6,6 @@ import { checkBackup } from '../../src/data/backup/read-backup.js';
 import { exportStore } from '../../src/data/export/write/export-store.js';
 import { writeExport } from '../../src/data/export/write/write-export.js';
 import { provideBackupSecret } from '../../src/data/repository/backup-secret.js';
-import { manifestPath } from '../../src/data/repository/layout.js';
 import { manifestNames } from '../../src/data/repository/list-snapshots.js';
 import { readSnapshot } from '../../src/data/repository/read-snapshot.js';
 import { rotate } from '../../src/data/repository/rotate.js';

@@ -4,7 +4,6 @@ import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import type { Store } from '../../src/storage/kv/store.js';
 import { backupText, restoreText } from '../testkit/data/backup.js';
 import { answersOf, bodyOf, exportText, importText, openStore } from '../testkit/data/transfer.js';
-import { groupOf } from '../testkit/domain/group-requests.js';
 import { say, startChat } from '../testkit/domain/test-chat.js';
 import { GroupPeople, groupStep } from '../testkit/models/group-steps.js';
 import type { GroupStep } from '../testkit/models/group-steps.js';

@@ -1,6 +1,6 @@
 import { EmailInvitationService } from '../../api/holdfast/v1/email_invitation_pb.js';
 import type * as api from '../../api/holdfast/v1/email_invitation_pb.js';
-import { inviteOutcomes, inviteeStates, isInvited, skipReasons } from '../../model/content/invitees.js';
+import { inviteOutcomes, inviteeStates, skipReasons } from '../../model/content/invitees.js';
 import type * as model from '../../model/content/invitees.js';
 import { serviceRoles } from '../../wire/service-names.js';
 import { decodeTime } from '../codec/decode-time.js';

@@ -10,7 +10,6 @@ import type {
   MonitorTarget,
   NewMaintenanceWindow,
 } from '../../model/content/monitors.js';
-import { heartbeatLimits } from '../../model/content/monitors.js';
 import { heartbeatProblems, heartbeatStates, sourceKinds } from '../../wire/monitor-names.js';
 import { pick, pickIfSet } from '../codec/pick.js';
 import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';

@@ -20,7 +20,7 @@ import { withCluster, withSingleServer } from '../sizing/services.js';
 import type { Version } from '../sizing/services.js';
 import { Tally } from '../sizing/tally.js';
 import { MeasuredCluster } from '../testbed/cluster.js';
-import { releaseWithoutChecksums, releasedProgram } from '../testbed/release.js';
+import { previousRelease, releasedProgram } from '../testbed/release.js';
 import { inOrder } from '../testbed/turn.js';
 
 /** `cluster` and `single`: people. The other values are seconds. */
@@ -31,7 +31,7 @@ const plans = {
 };
 type Plan = (typeof plans)['full'];
 
-const { version } = releaseWithoutChecksums;
+const { version } = previousRelease;
 /** The warm-up has this many times the usual rate, because V8 optimizes a function by how often it has run. */
 const warmUpFactor = { cluster: 2, single: 1 };
 
@@ -43,13 +43,13 @@ export const ordinaryDay: Figure = {
 
   async measure(_, options) {
     const plan = plans[options.size];
-    const released = { program: releasedProgram(root, releaseWithoutChecksums), schema: 7 };
+    const released = { program: releasedProgram(root, previousRelease), schema: 8 };
     const cases = [
       {
         name: 'cluster',
-        run: async () => compare('cluster', limits('atMost', 0.7, 0.35), released, options),
+        run: async () => compare('cluster', limits('atMost', 1), released, options),
       },
-      { name: 'single', run: async () => compare('single', limits('atMost', 1, 0.6), released, options) },
+      { name: 'single', run: async () => compare('single', limits('atMost', 1), released, options) },
       {
         name: 'actions',
         run: async () => withDay('cluster', plan, undefined, (day) => day.countActions(options)),

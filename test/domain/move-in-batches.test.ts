@@ -112,7 +112,7 @@ it('imports any mix of edits, threads, reactions, files and pins as the dry run 
   });
 });
 
-it.each(['IMPORT_TOO_LARGE', 'REQUEST_TOO_LARGE', 'DELETION_TOO_LARGE'] as const)(
+it.each(['IMPORT_TOO_LARGE', 'REQUEST_TOO_LARGE'] as const)(
   'splits a batch that is refused with %s, but never between the parts of a message',
   async (reason) => {
     const posts = times(21, (i) => ({ root: i % 2 === 1 ? 0 : undefined, text: 'x'.repeat(17_000) }));

@@ -2,7 +2,7 @@ import type { Thread, ThreadNews } from '../../model/threads.js';
 import { isGroupId } from '../context/ids.js';
 import type { PageRequest } from '../context/types.js';
 
-/** Whether a client shows threads in groups, and in direct conversations. Those of 0.4.0 do so only in groups. */
+/** Whether a client shows threads in groups, and in direct conversations. A client asks for each by itself. */
 export type ThreadSupport = { readonly threads?: boolean; readonly directThreads?: boolean };
 
 export function showsThreads({ threads, directThreads }: ThreadSupport, conversationId: string): boolean {

@@ -6,8 +6,7 @@ export type WholeMessage = readonly Part[];
 
 /** Bytes beside the texts, in a request or in a commit. */
 const overhead = { row: 150, mention: 150, file: 500 };
-/** A server of 0.3.0 refuses a large commit with DELETION_TOO_LARGE. */
-const tooLarge = new Set<unknown>(['IMPORT_TOO_LARGE', 'REQUEST_TOO_LARGE', 'DELETION_TOO_LARGE']);
+const tooLarge = new Set<unknown>(['IMPORT_TOO_LARGE', 'REQUEST_TOO_LARGE']);
 
 /** The messages of one commit. */
 export class MessageBatch {

@@ -43,7 +43,7 @@ type Ending<T> = {
 export type RestoreRule = Counted<unknown> & Partial<Ending<unknown>> & { readonly table: AnyTable };
 
 export type RotationRun = {
-  /** True if sessions are being ended, and no node runs 0.4.0 or older. */
+  /** True if sessions are being ended. */
   readonly replacesKeys: boolean;
   readonly signal: AbortSignal | undefined;
 };

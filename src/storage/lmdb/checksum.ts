@@ -44,10 +44,7 @@ export function viewOf(bytes: Uint8Array): DataView {
   return new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
 }
 
-/**
- * Version 0.5.0 sums all values, and would report damage instead of a newer schema. It ignores a checksum with one more
- * byte, which `hasValueChecksums` adds.
- */
+/** The extra byte makes 0.5.0 skip the checksum, so that it refuses the data as too new instead of as damaged. */
 export function encodeChecksum({ revision, sum }: Checksum, hasValueChecksums: boolean): Buffer {
   const bytes = Buffer.alloc(checksumBytes + Number(hasValueChecksums));
   bytes.writeBigUInt64BE(BigInt(revision));

@@ -10,7 +10,7 @@ export const reminderLines = accountLinesOfTable({
   table: reminderTables.reminder,
   position: 50,
   noun: 'a reminder',
-  // Only because 0.4.0 accepts reminders before an account's other lines.
+  // Files that were made for 0.4.0 can have reminders before an account's other lines.
   anywhere: true,
   schema: z.strictObject({
     type: z.literal('reminder'),

@@ -36,7 +36,7 @@ export function parseCallUrl(url: string): CallUrl | Reply {
   return { token, kind, exitCode, message: fields.get('msg') ?? '' };
 }
 
-/** For another node, which may run 0.5.0. That release knows only `/fail`, and takes `status=down` for a success. */
+/** For relaying a failure with its log as the body, however the caller has reported it. */
 export function failureUrl(token: string, exitCode: number): string {
   return `${heartbeatPath}${token}/fail?exit=${exitCode}`;
 }

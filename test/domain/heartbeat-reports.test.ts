@@ -11,7 +11,6 @@ const failed = 'open 🔴 *Heartbeat failed: backup*';
 const failure = { kind: 'failed', exitCode: 23, log: 'No space left on device' } as const;
 const nightly = { cron: '30 2 * * 1-5', timeZone: 'Europe/Berlin' };
 
-
 async function called() {
   const world = await startMonitorWorld();
   const monitor = await world.addMonitor();

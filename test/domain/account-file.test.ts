@@ -51,6 +51,7 @@ it('has all of a person for that person, and for administrators nothing that oth
   const own = await fileOf((pageToken) => chat.accountFiles.own(ben, pageToken));
   expect(own.texts).toEqual(['from ben, later', 'from ann', 'said in the group']);
   const ofKind = (type: string) => own.lines.filter((line) => line.type === type);
+  expect(ofKind('header')).toMatchObject([{ format: 'holdfast-account', version: 1 }]);
   expect(ofKind('account')).toMatchObject([{ username: 'ben', status: 'on call', role: 'member' }]);
   expect(ofKind('session')).toHaveLength(1);
   expect(ofKind('block')).toMatchObject([{ username: 'eve' }]);

@@ -215,7 +215,6 @@ export class ThreadStore {
   private async writerIn(caller: Caller, id: string): Promise<Writer> {
     checkConversationId(id);
     if (!isGroupId(id)) throw new ChatError('NOT_A_GROUP');
-    checkConversationId(id);
     return this.parts.usernames.writer(caller);
   }
 }

@@ -43,6 +43,7 @@ export async function profileLines(
     {
       type: 'header',
       format: 'holdfast-account',
+      version: 1,
       time: isoTime(now()),
       for: caller ? 'account' : 'administrator',
     },

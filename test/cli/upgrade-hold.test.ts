@@ -103,7 +103,14 @@ it.each([
     const data = await temporaryFolder();
     await writeHold(data, { schema, time: 0 });
     const script = await readFile(new URL('../../ops/debian/preinst', import.meta.url), 'utf8');
-    const result = spawnSync('sh', ['-c', script.replace('/var/lib/holdfast', data), 'preinst', 'upgrade']);
+    const config = join(data, 'config.json');
+    await writeFile(config, `{\n  // "server_data": "/elsewhere",\n  "server_data": "${data}"\n}\n`);
+    const result = spawnSync('sh', [
+      '-c',
+      script.replace('/etc/holdfast/config.json', config),
+      'preinst',
+      'upgrade',
+    ]);
     expect([result.status, result.stderr.includes('upgrade finalize')]).toEqual([status, status === 1]);
   },
 );

@@ -65,9 +65,12 @@ export async function enrol(options: EnrolOptions): Promise<Enrolment> {
     replace,
     probe: listener.nonce,
   };
-  const ask = async (validateOnly: boolean, schema: number = newestSchema): Promise<Enrolled> =>
+  const ask = async (validateOnly: boolean): Promise<Enrolled> =>
     askCluster({ nodes: token.nodes, pin: token.pin, signal }, async (client) => {
-      const { outcome } = await client.enrol({ ...request, validateOnly, schema }, signal && { signal });
+      const { outcome } = await client.enrol(
+        { ...request, validateOnly, schema: newestSchema },
+        signal && { signal },
+      );
       if (outcome.case === 'enrolled') return outcome.value;
       throw new JoinError(
         outcome.value ??
@@ -79,7 +82,11 @@ export async function enrol(options: EnrolOptions): Promise<Enrolment> {
     await listener.listen(listenHost, peerPort);
     const preview = await ask(true);
     // A cluster doesn't tell its schema, but refuses a program that is too old for it.
-    if (await ask(true, oldestServedSchema - 1).catch(() => undefined))
+    const takesOlder = await askCluster({ nodes: token.nodes, pin: token.pin, signal }, async (client) => {
+      const older = { ...request, validateOnly: true, schema: oldestServedSchema - 1 };
+      return (await client.enrol(older, signal && { signal })).outcome.case === 'enrolled';
+    });
+    if (takesOlder)
       throw new JoinError(
         'the data in this cluster is too old for this version. Upgrade all nodes to 0.6.0, and run "holdfast upgrade finalize" on one of them.',
       );

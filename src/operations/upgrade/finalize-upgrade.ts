@@ -40,14 +40,16 @@ export async function finalizeUpgrade(
   { allowsMissing = false } = {},
 ): Promise<FinalizedUpgrade> {
   const { serverData, cluster } = config;
-  const state = await readUpgradeState(config);
-  if (cluster && !state.nodes && ((await readHold(serverData))?.schema ?? Infinity) < oldestServedSchema) {
-    // This hold keeps the node out of Raft, so there is no cluster to ask.
+  const hold = cluster && (await readHold(serverData));
+  const reading = readUpgradeState(config);
+  // Such a hold keeps the node out of Raft, so there is no cluster to ask. Its folder may also be empty, or wait for a repair.
+  if (hold && hold.schema < oldestServedSchema && !(await reading.catch(() => undefined))?.nodes) {
     await removeHold(serverData).catch((cause: unknown) => {
       throw folderProblem(serverData, cause);
     });
-    return { schema: state.schema, changed: true, missing: [] };
+    return { schema: hold.schema, changed: true, missing: [] };
   }
+  const state = await reading;
   // A cluster that is held below the served schemas has the previous upgrade to finish.
   const wanted = cluster && state.schema < oldestServedSchema ? oldestServedSchema : newestSchema;
   const changed = state.schema < wanted;

@@ -86,12 +86,12 @@ export type ExportPart = AccountField | ServiceField | AccountLines | Section | 
 
 /** An optional field of the `account` line. An account that is being deleted has none. */
 export function accountField<Value>(field: FieldOfAccount<Value>): AccountField {
-  return { kind: 'accountField', ...field } as AccountField;
+  return { kind: 'accountField', ...field };
 }
 
 /** An optional field of the `service` line. */
 export function serviceField<Value>(field: FieldOfService<Value>): ServiceField {
-  return { kind: 'serviceField', ...field } as ServiceField;
+  return { kind: 'serviceField', ...field };
 }
 
 /** Lines that follow an account's entries. */

@@ -50,7 +50,6 @@ it('an export has what has become of messages', async () => {
   const { chat, store, join } = await startNode();
   const [ann, ben] = [await join('ann'), await join('ben')];
   const first = await say(chat, ann, 'ben', 'good');
-  const before = await exportText(store);
   const { id } = await chat.groups.create(ann, groupOf({ usernames: ['ben'] }));
   const second = await write(chat, ann, id, 'good');
   for (const message of [first, second]) await live(chat, ann, ben, message);

@@ -1,6 +1,6 @@
 // `node scripts/record-release.js CHECKOUT` writes test/releases/VERSION with the release that is built in CHECKOUT: the
-// descriptors of its API, the public exports of its client library, a backup and an export of some sample data, and its
-// responses to requests that read those data.
+// descriptors of its API, the public exports of its client library, a backup and an export of some sample data, its
+// responses to requests that read those data, and the folders of its server and clients (releases/state.js).
 import { execFileSync, spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
@@ -11,6 +11,7 @@ import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ReleaseClient } from '../test/releases/release-client.js';
 import { publicExports } from './public-exports.js';
+import { recordState, withoutHostName } from './releases/state.js';
 import { fail, root } from './setup.js';
 
 if (process.argv.length !== 3) fail('usage: node scripts/record-release.js CHECKOUT');
@@ -36,7 +37,10 @@ if (isAtLeast('0.6.1')) {
 }
 
 const program = join(checkout, 'bin', 'holdfast.js');
-const options = { cwd: folder, env: { PATH: process.env.PATH, HOLDFAST_HOME: join(folder, 'home') } };
+const options = {
+  cwd: folder,
+  env: { PATH: process.env.PATH, HOLDFAST_HOME: join(folder, 'home'), NODE_OPTIONS: withoutHostName },
+};
 const packing = hasGroups ? { keep_messages: 8, interval_seconds: 1 } : undefined;
 const config = { host: '127.0.0.1', port: 0, web_port: 0, server_data: 'data', packing };
 writeFileSync(join(folder, 'config.json'), JSON.stringify(config));
@@ -72,6 +76,8 @@ try {
   command(['export', join(output, 'export.jsonl'), 'config.json']);
   const recording = { time: new Date(), password, tokens, reads, encrypted };
   writeFileSync(join(output, 'recording.json'), `${JSON.stringify(recording, undefined, 1)}\n`);
+  const release = { program, image, isAtLeast, folder, env: options.env };
+  await recordState(join(output, 'state.tar.gz'), release, recording);
   cpSync(output, target, { recursive: true });
   process.stdout.write(`wrote ${target}\n`);
 } finally {
@@ -96,6 +102,8 @@ async function serving() {
 
 /** @type {(args: string[], input?: string) => string} */
 function command(args, input = '') {
+  // While this blocks, the client wouldn't notice that the server closes an idle connection.
+  client.close();
   const env = { ...options.env, HOLDFAST_SERVER: address };
   return execFileSync(process.execPath, [program, ...args], {
     ...options,

@@ -1,50 +1,27 @@
-// The folders beside this file come from scripts/record-release.js.
-import { readdirSync } from 'node:fs';
 import { readFile, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { JsonObject, JsonValue } from '@bufbuild/protobuf';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { databaseIn } from '../../src/storage/lmdb/data-folder.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
 import { ServerProcess } from '../testkit/server/server-process.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
+import { clockAt, fixture, versions } from './recording.js';
+import type { Recording } from './recording.js';
 import { ReleaseClient } from './release-client.js';
 
-type Recording = {
-  readonly time: string;
-  readonly password: string;
-  /** By username. */
-  readonly tokens: Readonly<Record<string, string>>;
-  readonly reads: readonly { user: string; rpc: string; request: JsonObject; response: JsonValue }[];
-  /** A message in an encrypted channel. Since 0.5.0. */
-  readonly encrypted?: { user: string; recoveryKey: string; channel: string; text: string };
-};
-
-const versions = readdirSync(import.meta.dirname).filter((name) => /^\d/.test(name));
-
-/** Variables that start a program's clock at `time`, when no session has expired and no scheduled message is due. */
-async function clockAt(time: string, folder: string): Promise<Record<string, string>> {
-  const file = join(folder, 'clock');
-  await writeFile(file, String(Date.parse(time) - Date.now()));
-  const preload = new URL('../testkit/time/jumping-clock.js', import.meta.url);
-  return { JUMPING_CLOCK: file, NODE_OPTIONS: `--import ${preload.href}` };
-}
-
 describe.each(versions)('release %s', (version) => {
-  const fixture = (name: string): string => join(import.meta.dirname, version, name);
-
   it.each([
     ['restore', 'data.backup'],
     ['import', 'export.jsonl'],
   ])('%s of its %s gives the responses that the release gave', async (command, file) => {
-    const recording = JSON.parse(await readFile(fixture('recording.json'), 'utf8')) as Recording;
+    const recording = JSON.parse(await readFile(fixture(version, 'recording.json'), 'utf8')) as Recording;
     const folder = await temporaryFolder();
     const env = await clockAt(recording.time, folder);
     const config = join(folder, 'config.json');
     await writeFile(config, JSON.stringify({ server_data: join(folder, 'data') }));
     const { status, err } = await new CommandLine(folder, 'localhost:1', env).start([
       command,
-      fixture(file),
+      fixture(version, file),
       config,
     ]);
     expect(status, err).toBe(0);
@@ -53,7 +30,7 @@ describe.each(versions)('release %s', (version) => {
     await utimes(databaseIn(join(folder, 'data')), written, written);
 
     const server = await ServerProcess.start(folder, { env });
-    const client = new ReleaseClient(fixture('api.binpb.gz'), server.address);
+    const client = new ReleaseClient(fixture(version, 'api.binpb.gz'), server.address);
     onTestFinished(() => client.close());
     const tokens = { ...recording.tokens };
     for (const username of Object.keys(tokens)) {

@@ -148,7 +148,6 @@ export class Ports implements Component {
     const { ClusterZone } = await import('../node/dns/cluster-zone.js');
     this.zone = new ClusterZone({
       settings,
-      url,
       cluster,
       logger,
       folder,

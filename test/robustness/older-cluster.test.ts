@@ -69,7 +69,11 @@ async function startCluster(program: string, { isHeld = false } = {}) {
   for (const node of [a, b, c]) await sendTexts(node, ann, ['before']);
   const through = async <T>(id: string, act: (client: EtcdClient) => Promise<T>): Promise<T> => {
     const { client, close } = await openLocalEtcd(dataOf(id), id);
-    return act(client).finally(close);
+    try {
+      return await act(client);
+    } finally {
+      await close();
+    }
   };
   const schema = async (id: string) => untilAvailable(async () => through(id, readClusterSchema));
   expect(await schema('a')).toBe(unserved);

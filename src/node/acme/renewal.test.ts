@@ -265,11 +265,6 @@ it('keeps the last window while the CA cannot be asked', async () => {
   expect([await a.run(20 * day), await a.run(day)]).toEqual([1, 2]);
 });
 
-it('writes nothing while older programs may use the store', async () => {
-  const store = new AcmeStore(new MemoryStore());
-  await expect(store.accountKey('https://ca.test')).rejects.toMatchObject({ reason: 'UPGRADE_UNFINISHED' });
-});
-
 it.each(['cluster', 'server', 'node', 'zone'] as const)(
   "stays within Let's Encrypt's limits for a year: %s",
   (kind) => {

@@ -29,7 +29,6 @@ export interface ZoneCluster {
 
 export type ClusterZoneDependencies = {
   readonly settings: DnsConfig;
-  readonly url: string;
   /** This node's data folder. */
   readonly folder: string;
   readonly cluster: ZoneCluster;
@@ -54,7 +53,7 @@ export class ClusterZone implements ZoneSource {
   private lastRound = performance.now();
 
   constructor(private readonly dependencies: ClusterZoneDependencies) {
-    const { settings, url, folder, logger, observer } = dependencies;
+    const { settings, folder, logger, observer } = dependencies;
     this.members = new ZoneMembers(join(folder, 'zone.json'));
     this.latest = { name: settings.zone, nodes: [], current: false, caa: [] };
     const { port, listen } = settings;

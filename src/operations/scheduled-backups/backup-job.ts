@@ -16,7 +16,7 @@ import { targetName } from '../../config/backup-config.js';
 import type { BackupConfig } from '../../config/backup-config.js';
 import type { BackupOutcome } from '../../node/status/backup-scheduler.js';
 import type { ScheduleFacts } from './backup-conditions.js';
-import { describeSchedule, localDestination, nextBackupTime, scheduleTable } from './schedule-record.js';
+import { describeSchedule, localDestination, nextBackupTime } from './schedule-record.js';
 import type { ScheduleRecord } from './schedule-record.js';
 import { ScheduleStore } from './schedule-store.js';
 import type { ScheduleState } from './schedule-store.js';

@@ -1,4 +1,4 @@
-import { newestSchema } from '../../chat/store-access/schema.js';
+import { newestSchema, oldestServedSchema } from '../../chat/store-access/schema.js';
 import { ConfigFile } from '../../config/config-file.js';
 import { localConfigPath } from '../../config/local-config.js';
 import type { LocalConfigRequest } from '../../config/local-config.js';
@@ -36,4 +36,9 @@ export function reportUpgrade(
       })) ?? null,
     rejected_keys: isFinished ? [] : rejectedKeys(ConfigFile.read(localConfigPath(configPath)).content),
   };
+}
+
+/** Whether this version runs on data with that schema. */
+export function isServed(schema: number): boolean {
+  return schema >= oldestServedSchema;
 }

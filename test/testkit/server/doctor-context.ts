@@ -14,7 +14,7 @@ import {
 import type { GetStatusResponse } from '../../../src/api/holdfast/v1/cluster_pb.js';
 import { readConfig } from '../../../src/config/config.js';
 import type { Config } from '../../../src/config/config.js';
-import { Conditions } from '../../../src/node/conditions/conditions.js';
+import { Conditions, decodeCondition } from '../../../src/node/conditions/conditions.js';
 import { nodeConditions } from '../../../src/node/conditions/node-conditions.js';
 import { clusterConditions } from '../../../src/node/status/cluster-conditions.js';
 import type { CheckContext } from '../../../src/operations/doctor/check-context.js';
@@ -94,7 +94,12 @@ function withList(status: GetStatusResponse, config: Config): GetStatusResponse 
     };
   });
   const view = { nodeId, members, underRepair: [], isRepairBlocked: false, hasJoined: true };
-  const derived = [...nodes.flatMap(nodeConditions), ...(config.cluster ? clusterConditions(view) : [])];
+  const reported = nodes.flatMap(({ id, conditions }) => conditions.map((one) => decodeCondition(id, one)));
+  const derived = [
+    ...reported,
+    ...nodes.flatMap(nodeConditions),
+    ...(config.cluster ? clusterConditions(view) : []),
+  ];
   const conditions = new Conditions(pino({ enabled: false }), () => derived).encode();
   return { ...status, conditions: conditions.map((one) => create(ConditionSchema, one)) };
 }

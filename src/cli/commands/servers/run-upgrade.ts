@@ -1,4 +1,3 @@
-import { oldestServedSchema } from '../../../chat/store-access/schema.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { programName } from '../../../platform/text/program-name.js';
 import { serverWords } from '../../../platform/text/server-words.js';
@@ -7,7 +6,7 @@ import type { LocalConfigRequest } from '../../../config/local-config.js';
 import { finalizeUpgrade } from '../../../operations/upgrade/finalize-upgrade.js';
 import { holdUpgrade } from '../../../operations/upgrade/hold-upgrade.js';
 import { previousVersion } from '../../../operations/upgrade/previous-config.js';
-import { reportUpgrade } from '../../../operations/upgrade/upgrade-report.js';
+import { isServed, reportUpgrade } from '../../../operations/upgrade/upgrade-report.js';
 import type { UpgradeReport } from '../../../operations/upgrade/upgrade-report.js';
 import { readUpgradeState } from '../../../operations/upgrade/upgrade-state.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
@@ -39,7 +38,7 @@ export async function runFinalize(
   const kind =
     missing.length > 0 ? 'A backup that only this version can restore' : 'A backup for the previous version';
   const lines = [
-    schema < oldestServedSchema
+    !isServed(schema)
       ? "This node's hold has ended. The data is upgraded once no running node holds it."
       : `The upgrade ${changed ? 'is' : 'was already'} finished. The data has schema ${schema}.`,
     ...(backup === undefined ? [] : [`${kind} is in ${printable(backup)}.`]),
@@ -63,7 +62,7 @@ function print(report: UpgradeReport, { configPath, nodeId }: LocalConfigRequest
 function summary(report: UpgradeReport, command: (verb: string) => string): string[] {
   const { state, schema, supported_schema: supported, hold_time: time } = report;
   if (state === 'finished') return [`The upgrade is finished. The data has schema ${schema}.`];
-  if (schema < oldestServedSchema)
+  if (!isServed(schema))
     return [
       `The data has schema ${schema}, and must be upgraded before this version can serve it (docs/admin/upgrade.md#coming-from-an-older-release).`,
       ...(time === null ? [] : [`The upgrade is on hold. To end the hold, run ${command('finalize')}.`]),

@@ -16,7 +16,7 @@ it('moves a team in after a dry run and the word of the administrator, and names
 
   const trial = await run(zip, '--dry-run');
   expect(trial.status).toBe(0);
-  expect(trial.out).toMatch(/#deck \(2 of 3 messages kept\)\n +1 message: notices/);
+  expect(trial.out).toMatch(/#deck \(2 of 3 messages kept\)\n +1 message: system notices/);
   expect(trial.out).toMatch(/\nmessages +6 +5 +0 +1\n/);
   expect(trial.err).toContain('already exist here: ida (Ida Näs, ida@example.com)');
   expect(await run(zip, '--yes')).toMatchObject({ status: 2, out: '' });

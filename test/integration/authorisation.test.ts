@@ -35,6 +35,8 @@ import { startChat } from '../testkit/domain/test-chat.js';
 import { accessWith } from '../testkit/network/peer-access.js';
 
 const secret = 'what the nodes share';
+/** Anybody can send these, so every caller does. */
+const asNode = { 'holdfast-sender': 'n1', 'holdfast-node': 'node1', 'holdfast-cluster': 'c1' };
 const day = 24 * 60 * 60 * 1_000;
 const said = 'only between ann and ben';
 
@@ -1053,6 +1055,7 @@ async function createWorld(): Promise<World> {
       leaderChanges: 0,
       reports: { unindexedMessages: 0 },
       clock: new ServiceClock(machineClock(), true),
+      identity: { nodeId: 'node1', clusterId: 'c1' },
       peerAccess: accessWith(secret),
       forwardingTarget: {
         commit: () => Promise.reject(new Error('nobody has proven anything')),
@@ -1131,7 +1134,7 @@ async function call(method: DescMethod, transport: Transport, request: object, w
   const client = createClient(method.parent, transport) as unknown as Record<string, AnyCall>;
   const stop = new AbortController();
   const options = {
-    headers: who === undefined ? {} : { authorization: who, 'holdfast-sender': 'n1' },
+    headers: who === undefined ? {} : { authorization: who, ...asNode },
     signal: stop.signal,
   };
   const isExchange = method.methodKind === 'bidi_streaming';

@@ -112,7 +112,7 @@ it('exports the opt-out, which needs version 9', async () => {
   const { chat, store, dan } = await world();
   const version = async () =>
     (JSON.parse((await exportText(store)).split('\n')[0] ?? '') as { version: number }).version;
-  expect(await version()).toBeLessThan(9);
+  expect(await exportText(store)).not.toContain('"escalations":');
   await chat.quiet.update(dan, { escalations: false });
   expect(await version()).toBe(9);
   expect((await chat.accountFiles.own(dan, '')).text).toContain('"escalations":false');

@@ -115,7 +115,7 @@ it('with the sessions, replaces the push key and the key of refresh tokens on ev
   expect([(await chat.push.state(ann)).publicKey, await cipher.open(token)]).toEqual([publicKey, 't']);
 
   const { replaced } = await other.secretRotation.run(everything);
-  expect(Object.keys(counts(replaced))).toEqual(['link_secret', 'push_key', 'refresh_token_key']);
+  expect(Object.keys(counts(replaced))).toEqual(['link_secret', 'push_key', 'refresh_token_key', 'sessions']);
   expect((await chat.push.state(ann)).publicKey).not.toEqual(publicKey);
   expect(await cipher.open(token)).toBeUndefined();
 });

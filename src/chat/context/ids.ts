@@ -64,3 +64,9 @@ export function checkConversationId(conversationId: string): void {
   if (conversationId === '') throw new ChatError('CONVERSATION_ID_MISSING');
   if (!isId(conversationId) && !isGroupId(conversationId)) throw new ChatError('CONVERSATION_NOT_FOUND');
 }
+
+/** Like `checkConversationId`, and throws NOT_A_GROUP for a direct conversation. */
+export function checkGroupId(id: string): void {
+  checkConversationId(id);
+  if (!isGroupId(id)) throw new ChatError('NOT_A_GROUP');
+}

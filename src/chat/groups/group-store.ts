@@ -3,7 +3,14 @@ import type { Attachments } from '../attachments/attachments.js';
 import { Overtaken } from '../commits/groups/group-change.js';
 import type { GroupCommitBuilder } from '../commits/groups/group-commit-builder.js';
 import type { ChatContext } from '../context/chat-context.js';
-import { checkConversationId, groupIdOf, isGroupId, newGroupId, requireUnencrypted } from '../context/ids.js';
+import {
+  checkConversationId,
+  checkGroupId,
+  groupIdOf,
+  isGroupId,
+  newGroupId,
+  requireUnencrypted,
+} from '../context/ids.js';
 import { requireOrdinaryGroup } from '../context/system-ids.js';
 import type { Caller, Conversation, GroupSummary, JoinTarget, MemberRole, Page } from '../context/types.js';
 import type { ConversationStore } from '../conversations/conversation-store.js';
@@ -113,7 +120,7 @@ export class GroupStore {
     const { writers, usernames, accesses, handles, attachments } = this.parts;
     assertNotSilenced(caller);
     const { conversationId: id, handle } = request;
-    this.requireGroup(id);
+    checkGroupId(id);
     if (handle || request.join === 'open') requireOrdinaryGroup(id);
     validateTexts(request);
     validateRetention(request.retentionDays);
@@ -185,7 +192,7 @@ export class GroupStore {
 
   async delete(caller: Caller, id: string): Promise<void> {
     const { tasks, accesses, usernames, deletion } = this.parts;
-    this.requireGroup(id);
+    checkGroupId(id);
     const { member, head } = await accesses.requireGroup(caller, id);
     authorize(member, 'own');
     if (head.memberCount > 1) requireUnequalMembers(id);
@@ -224,15 +231,14 @@ export class GroupStore {
     }
     requireMember(caller);
     const id = 'handle' in target ? await handles.require(target.handle) : target.conversationId;
-    checkConversationId(id);
-    if (!isGroupId(id)) throw new ChatError('NOT_A_GROUP');
+    checkGroupId(id);
     await members.join(caller, id);
     return this.show(caller, id);
   }
 
   /** Returns the username of the new owner if the last owner has left; otherwise undefined. */
   async leave(caller: Caller, id: string): Promise<string | undefined> {
-    this.requireGroup(id);
+    checkGroupId(id);
     requireOrdinaryGroup(id);
     return this.parts.members.leave(caller, id);
   }
@@ -263,7 +269,7 @@ export class GroupStore {
   }
 
   async removeMember(caller: Caller, request: RemoveMemberRequest): Promise<Conversation> {
-    this.requireGroup(request.conversationId);
+    checkGroupId(request.conversationId);
     requireOrdinaryGroup(request.conversationId);
     requireUnequalMembers(request.conversationId);
     await this.parts.members.remove(caller, request);
@@ -279,7 +285,7 @@ export class GroupStore {
     },
   ): Promise<Conversation> {
     const { role, conversationId } = request;
-    this.requireGroup(conversationId);
+    checkGroupId(conversationId);
     if (!role) throw new ChatError('ROLE_MISSING');
     requireOrdinaryGroup(conversationId);
     requireUnequalMembers(conversationId);
@@ -288,14 +294,14 @@ export class GroupStore {
   }
 
   async listMembers(caller: Caller, request: ListMembersRequest) {
-    this.requireGroup(request.conversationId);
+    checkGroupId(request.conversationId);
     return this.parts.memberList.list(caller, request);
   }
 
   async createInvitation(caller: Caller, request: CreateInvitationRequest) {
     requireMember(caller);
     assertNotSilenced(caller);
-    this.requireGroup(request.conversationId);
+    checkGroupId(request.conversationId);
     requireOrdinaryGroup(request.conversationId);
     requireUnencrypted(request.conversationId);
     return this.parts.invitations.create(caller, request);
@@ -307,12 +313,12 @@ export class GroupStore {
   }
 
   async listInvitations(caller: Caller, id: string) {
-    this.requireGroup(id);
+    checkGroupId(id);
     return this.parts.invitations.list(caller, id);
   }
 
   async revokeInvitation(caller: Caller, request: RevokeInvitationRequest): Promise<void> {
-    this.requireGroup(request.conversationId);
+    checkGroupId(request.conversationId);
     await this.parts.invitations.revoke(caller, request);
   }
 
@@ -390,12 +396,6 @@ export class GroupStore {
     });
     await members.noteTurnedAway(gone, id);
     return created;
-  }
-
-  /** Throws NOT_A_GROUP or an error about the id. */
-  private requireGroup(id: string): void {
-    checkConversationId(id);
-    if (!isGroupId(id)) throw new ChatError('NOT_A_GROUP');
   }
 
   /**

@@ -2,7 +2,7 @@ import { isEncrypted } from '../../model/content/encryption.js';
 import type { ListedThread, Thread } from '../../model/threads.js';
 import { checkedTitle } from '../commits/threads/thread-title.js';
 import type { ChatContext } from '../context/chat-context.js';
-import { checkConversationId, isGroupId } from '../context/ids.js';
+import { checkConversationId, checkGroupId, isGroupId } from '../context/ids.js';
 import type { Caller, Message, Page } from '../context/types.js';
 import { afterCommit } from '../errors/after-commit.js';
 import { ChatError } from '../errors/chat-error.js';
@@ -213,8 +213,7 @@ export class ThreadStore {
   }
 
   private async writerIn(caller: Caller, id: string): Promise<Writer> {
-    checkConversationId(id);
-    if (!isGroupId(id)) throw new ChatError('NOT_A_GROUP');
+    checkGroupId(id);
     return this.parts.usernames.writer(caller);
   }
 }

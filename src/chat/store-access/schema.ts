@@ -17,6 +17,7 @@ export const oldestServedSchema = 8;
 /** The first schema that permits each of these fields and behaviors. A new kind of row has `sinceSchema` in its table. */
 export const firstSchemaWith = {
   quietEscalations: 9,
+  backupDisk: 9,
 } as const;
 
 /** The schema of a store. A store without a schema record has schema 1. */

@@ -16,9 +16,11 @@ export const restoreRules: readonly (RestoreRule & { readonly id: string })[] = 
   ({ id, restore }) => (restore ? [{ ...restore, id }] : []),
 );
 
-/** The data of releases up to 0.4.0 always comes back whole. */
+/** The data of older schemas, up to release 0.4.0, always comes back whole. */
+const firstSchemaWithEndedLinks = 7;
+
 export function mayEndLinks({ schema }: Pick<BackupHeader, 'schema'>): boolean {
-  return schema >= 7;
+  return schema >= firstSchemaWithEndedLinks;
 }
 
 /** The counts of the rows that a restore ends, by the rule's id. */

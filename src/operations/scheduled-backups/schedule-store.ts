@@ -1,6 +1,6 @@
 import { optimistically } from '../../chat/store-access/optimistic.js';
 import { readRow } from '../../chat/store-access/read-rows.js';
-import { hasSchema } from '../../chat/store-access/schema.js';
+import { firstSchemaWith, hasSchema } from '../../chat/store-access/schema.js';
 import { tryTransact } from '../../chat/store-access/transaction.js';
 import type { Transaction } from '../../chat/store-access/transaction.js';
 import type { Revision, Store } from '../../storage/kv/store.js';
@@ -27,7 +27,8 @@ export class ScheduleStore {
   /** Returns false if the record has changed since. Uses the reserve, because a full store needs backups too. */
   async replace(old: ScheduleState, fields: Partial<ScheduleRecord>, signal: AbortSignal): Promise<boolean> {
     const record = { ...old.record, ...fields };
-    const stored = (await hasSchema(this.store, 9, { signal })) ? record : { ...record, disk: undefined };
+    const hasDisk = await hasSchema(this.store, firstSchemaWith.backupDisk, { signal });
+    const stored = hasDisk ? record : { ...record, disk: undefined };
     const write = (tx: Transaction): void => {
       tx.check(scheduleTable.at(), old.revision === null ? undefined : { revision: old.revision });
       tx.put(scheduleTable.at(), stored);

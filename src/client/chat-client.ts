@@ -10,7 +10,7 @@ import type { Clock } from './async/clock.js';
 import { systemClock } from './async/clock.js';
 import type { Random } from './async/random.js';
 import { systemRandom } from './async/random.js';
-import { ClientError } from './client-error.js';
+import { ClientError, hasReason } from './client-error.js';
 import { decodeThread } from './codec/decode-thread.js';
 import {
   decodeAccount,
@@ -263,7 +263,7 @@ export class ChatClient extends ServiceClient {
         return create(server, call);
       }, rules);
     } catch (error) {
-      const taken = error instanceof ClientError && error.reason === 'USERNAME_TAKEN';
+      const taken = hasReason(error, 'USERNAME_TAKEN');
       if (!taken || tries === 1) throw error;
       return await this.logIn({ username, password, ...device }, options).catch((cause: unknown) => {
         const ours = !(cause instanceof ClientError) || cause.reason !== 'CREDENTIALS_WRONG';

@@ -195,3 +195,7 @@ function wasNotSent(error: unknown): boolean {
   }
   return false;
 }
+
+export function hasReason(error: unknown, ...reasons: readonly string[]): error is ClientError {
+  return error instanceof ClientError && reasons.includes(error.reason);
+}

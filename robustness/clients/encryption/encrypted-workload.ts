@@ -2,7 +2,7 @@
 // is entitled to what. Sends, edits and reads run beside these steps, and race with them.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ClientError } from '../../../src/client/client-error.js';
-import { hasReason } from '../../../src/client/encryption/errors.js';
+import { hasReason } from '../../../src/client/client-error.js';
 import { moment } from '../../moment.js';
 import type { Random } from '../../random.js';
 import type { App } from './app.js';

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { GrpcTransports } from '../../../src/client-node/grpc-transports.js';
 import { ChatClient } from '../../../src/client/chat-client.js';
 import { ClientError } from '../../../src/client/client-error.js';
-import { hasReason } from '../../../src/client/encryption/errors.js';
+import { hasReason } from '../../../src/client/client-error.js';
 import { allPages } from '../../../src/client/rpc/all-pages.js';
 import type { Message, SavedSession } from '../../../src/client/types.js';
 import { isUnreadable } from '../../../src/model/content/encryption.js';

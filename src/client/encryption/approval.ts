@@ -13,8 +13,9 @@ import {
 import type { ProcessedToDeviceEvent, VerificationRequest } from '@matrix-org/matrix-sdk-crypto-wasm';
 import { EncryptionService } from '../../api/holdfast/v1/encryption_pb.js';
 import type { RequestOptions } from '../transport/failover.js';
+import { hasReason } from '../client-error.js';
 import type { Device } from './device.js';
-import { encryptionError, hasReason } from './errors.js';
+import { encryptionError } from './errors.js';
 import type { InboxEvent, KeySources } from './key-sources.js';
 import { encryptedItem, itemsOf } from './key-exchange.js';
 import type { KnownPeople } from './known-people.js';

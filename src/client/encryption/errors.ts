@@ -1,5 +1,5 @@
 import { Code } from '@connectrpc/connect';
-import { ClientError } from '../client-error.js';
+import { ClientError, hasReason } from '../client-error.js';
 
 const sentences = {
   ENCRYPTION_NOT_SET_UP: "You haven't set up encryption yet.",
@@ -67,10 +67,6 @@ export function outdated(): ClientError {
     'ENCRYPTION_OUTDATED',
     'The members or their keys changed.',
   );
-}
-
-export function hasReason(error: unknown, ...reasons: readonly string[]): error is ClientError {
-  return error instanceof ClientError && reasons.includes(error.reason);
 }
 
 const attempts = 8;

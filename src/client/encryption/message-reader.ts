@@ -9,12 +9,12 @@ import {
 import type * as api from '../../api/holdfast/v1/conversation_pb.js';
 import { MessageService } from '../../api/holdfast/v1/message_pb.js';
 import type { EncryptionState } from '../../model/content/encryption.js';
-import { ClientError } from '../client-error.js';
+import { ClientError, hasReason } from '../client-error.js';
 import { unless } from '../async/unless.js';
 import type { RequestOptions } from '../transport/failover.js';
 import { serverClock } from '../transport/server-clock.js';
 import type { Device } from './device.js';
-import { encryptionError, hasReason } from './errors.js';
+import { encryptionError } from './errors.js';
 import { keyIdsIn } from './key-sources.js';
 import type { KeySources } from './key-sources.js';
 import type { KnownPeople } from './known-people.js';

@@ -6,14 +6,14 @@ import type { EditMessageRequest, SendMessageRequest } from '../../api/holdfast/
 import { TeamService } from '../../api/holdfast/v1/team_pb.js';
 import { encryptionLimits } from '../../model/content/encryption.js';
 import { aliasesOfAll, mentionedIn, online } from '../../model/markup/mentions.js';
-import { ClientError } from '../client-error.js';
+import { ClientError, hasReason } from '../client-error.js';
 import type { RequestFields } from '../codec/encode-request.js';
 import { requiredField } from '../codec/required-field.js';
 import { checkText } from '../rules/text-validation.js';
 import type { RequestOptions } from '../transport/failover.js';
 import type { Device } from './device.js';
 import type { EncryptedFiles } from './encrypted-files.js';
-import { encryptionError, hasReason, untilCurrent } from './errors.js';
+import { encryptionError, untilCurrent } from './errors.js';
 import type { KeySharing } from './key-sharing.js';
 import type { MemberView } from './members.js';
 import type { MessageReader } from './message-reader.js';
@@ -66,10 +66,7 @@ export class MessageWriter {
       });
     });
     const { payload } = (await this.reader.open([stored], options)).get(stored) ?? {};
-    if (payload && !payload.edit && payload.text !== text) {
-      const message = 'This client_message_id belongs to a message with another text. Use a new ID.';
-      throw new ClientError(Code.AlreadyExists, 'CLIENT_MESSAGE_ID_REUSED', message);
-    }
+    if (payload && !payload.edit && payload.text !== text) throw ClientError.idReused();
     return stored;
   }
 

@@ -1,8 +1,9 @@
 import { EncryptionService } from '../../api/holdfast/v1/encryption_pb.js';
 import type * as api from '../../api/holdfast/v1/encryption_pb.js';
 import { encryptionLimits } from '../../model/content/encryption.js';
+import { hasReason } from '../client-error.js';
 import type { Device } from './device.js';
-import { hasReason, outdated, trustInvalid, untilCurrent } from './errors.js';
+import { outdated, trustInvalid, untilCurrent } from './errors.js';
 import { parseObject } from './matrix-names.js';
 import type { Secrets } from './secrets.js';
 import { isSigned, sign } from './signatures.js';

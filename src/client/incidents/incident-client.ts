@@ -13,7 +13,7 @@ import type {
 } from '../../model/incidents/incident.js';
 import { marks, severities, statuses, visibilities } from '../../wire/incident-names.js';
 import type { ChatClient } from '../chat-client.js';
-import { ClientError } from '../client-error.js';
+import { ClientError, hasReason } from '../client-error.js';
 import type { Encryption } from '../encryption/encryption.js';
 import { allPages } from '../rpc/all-pages.js';
 import { unless } from '../async/unless.js';
@@ -31,7 +31,7 @@ import {
 } from './messages.js';
 import { Paging } from './page-responders.js';
 import type { IncidentPage } from './page-responders.js';
-import { PartlyDone, hasReason, laterStep } from './partly-done.js';
+import { PartlyDone, laterStep } from './partly-done.js';
 import { t } from './texts.js';
 
 export * from '../../model/incidents/incident.js';
@@ -278,7 +278,10 @@ export class IncidentClient extends ServiceClient {
     options: RequestOptions,
   ): Promise<void> {
     const request = { target: { conversationId }, threadSeq, text, clientMessageId };
-    await unless(hasReason('CLIENT_MESSAGE_ID_REUSED'), this.client.sendMessage(request, options));
+    await unless(
+      (error) => hasReason(error, 'CLIENT_MESSAGE_ID_REUSED'),
+      this.client.sendMessage(request, options),
+    );
   }
 }
 

@@ -2,7 +2,7 @@ import { Code } from '@connectrpc/connect';
 import type { Incident } from '../../model/incidents/incident.js';
 import { urgentLimits } from '../../model/content/urgent.js';
 import type { ChatClient } from '../chat-client.js';
-import { ClientError } from '../client-error.js';
+import { ClientError, hasReason } from '../client-error.js';
 import { namesText } from '../display-text/people-text.js';
 import { EncryptionClient } from '../encryption/encryption-client.js';
 import { allPages } from '../rpc/all-pages.js';
@@ -12,7 +12,7 @@ import { UrgentClient } from '../rpc/urgent-client.js';
 import type { RequestOptions } from '../transport/failover.js';
 import type { Message } from '../types.js';
 import { pageText } from './messages.js';
-import { PartlyDone, hasReason, laterStep } from './partly-done.js';
+import { PartlyDone, laterStep } from './partly-done.js';
 import { t } from './texts.js';
 
 export type IncidentPage = {
@@ -87,7 +87,7 @@ export class Paging {
     const absent = people.filter((name) => !members.includes(name));
     const banned = absent.every((name) => named.includes(name))
       ? []
-      : ((await unless(hasReason('MODERATORS_ONLY'), this.usernames(true))) ?? []);
+      : ((await unless((error) => hasReason(error, 'MODERATORS_ONLY'), this.usernames(true))) ?? []);
     for (const name of absent)
       if (banned.includes(name) && !named.includes(name)) this.missed.set(name, t('incidentClient.banned'));
     await this.add(absent.filter((name) => !this.missed.has(name)));

@@ -40,7 +40,3 @@ export async function laterStep<T>(
     throw error instanceof ClientError ? new PartlyDone(describe(error.message), error, incident) : error;
   }
 }
-
-export function hasReason(reason: string): (error: unknown) => boolean {
-  return (error) => error instanceof ClientError && error.reason === reason;
-}

@@ -1,5 +1,5 @@
 import type { ChatClient } from '../chat-client.js';
-import { ClientError } from '../client-error.js';
+import { hasReason } from '../client-error.js';
 
 /**
  * Like `ChatClient.logOut`, but returns false if only servers with an older history respond. The caller forgets the login
@@ -10,7 +10,7 @@ export async function logOut(client: ChatClient): Promise<boolean> {
     await client.logOut();
     return true;
   } catch (error) {
-    if (error instanceof ClientError && error.reason === 'SERVER_SUPERSEDED') return false;
+    if (hasReason(error, 'SERVER_SUPERSEDED')) return false;
     throw error;
   }
 }

@@ -1,6 +1,6 @@
 import { day, hour } from '../../platform/time/durations.js';
 import type { ChatClient } from '../chat-client.js';
-import { ClientError } from '../client-error.js';
+import { hasReason } from '../client-error.js';
 import { OnCallClient } from '../rpc/on-call-client.js';
 import { LiveList } from '../state/live-list.js';
 import type { ListModel } from '../state/live-list.js';
@@ -97,7 +97,7 @@ async function fetchCopy(
     }));
     return { time, until, generation, calendars, people };
   } catch (error) {
-    if (error instanceof ClientError && error.reason === 'MEMBERS_ONLY') return undefined;
+    if (hasReason(error, 'MEMBERS_ONLY')) return undefined;
     throw error;
   }
 }

@@ -3,7 +3,7 @@ import { askedDelay, backOff } from '../async/back-off.js';
 import type { Clock } from '../async/clock.js';
 import type { Random } from '../async/random.js';
 import { withTimeout } from '../async/timeout.js';
-import { ClientError } from '../client-error.js';
+import { ClientError, hasReason } from '../client-error.js';
 import { isFound } from '../rules/conversation-names.js';
 import type { Message } from '../types.js';
 import { prepareFirstTry } from './first-try.js';
@@ -297,7 +297,7 @@ export class OutboxDelivery {
           : message;
       } catch (error) {
         // This id belongs to a message with another text.
-        const isOther = error instanceof ClientError && error.reason === 'CLIENT_MESSAGE_ID_REUSED';
+        const isOther = hasReason(error, 'CLIENT_MESSAGE_ID_REUSED');
         if (!isOther || texts.length === 1) throw error;
         texts.shift();
       }

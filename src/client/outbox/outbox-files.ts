@@ -1,5 +1,5 @@
 import { Code } from '@connectrpc/connect';
-import { ClientError } from '../client-error.js';
+import { ClientError, hasReason } from '../client-error.js';
 import type { FileClient, NewFile } from '../files/file-client.js';
 
 /** A file of a message in the outbox: plain data. Its content is kept beside the outbox. */
@@ -92,7 +92,7 @@ export class PersistedFiles<Content extends { readonly size: number }> implement
     try {
       return (await this.calls.get({ fileId }, { signal, patience: this.patience })).complete;
     } catch (error) {
-      if (error instanceof ClientError && error.reason === 'FILE_NOT_FOUND') return false;
+      if (hasReason(error, 'FILE_NOT_FOUND')) return false;
       throw error;
     }
   }

@@ -2,7 +2,7 @@ import { TeamChange as ApiChange, TeamService } from '../../api/holdfast/v1/team
 import type { Team as ApiTeam, TeamSummary as ApiSummary } from '../../api/holdfast/v1/team_pb.js';
 import { isEncrypted } from '../../model/content/encryption.js';
 import type { Team, TeamChange, TeamSummary } from '../../model/teams.js';
-import { ClientError } from '../client-error.js';
+import { hasReason } from '../client-error.js';
 import { pick, pickIfSet } from '../codec/pick.js';
 import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
 import { allPages } from './all-pages.js';
@@ -123,9 +123,9 @@ function decodeTeam({ team }: { readonly team?: ApiTeam | undefined }): Team {
 }
 
 function isForMembers(error: unknown): boolean {
-  return error instanceof ClientError && error.reason === 'MEMBERS_ONLY';
+  return hasReason(error, 'MEMBERS_ONLY');
 }
 
 function isForModerators(error: unknown): boolean {
-  return error instanceof ClientError && error.reason === 'MODERATORS_ONLY';
+  return hasReason(error, 'MODERATORS_ONLY');
 }

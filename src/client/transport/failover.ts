@@ -12,7 +12,7 @@ import { askedDelay, backOff } from '../async/back-off.js';
 import type { Clock } from '../async/clock.js';
 import type { Random } from '../async/random.js';
 import { withTimeout } from '../async/timeout.js';
-import { ClientError } from '../client-error.js';
+import { ClientError, hasReason } from '../client-error.js';
 import { EncryptionGate } from './encryption-gate.js';
 import { refuseNumberedWrites } from './refuse-numbered-writes.js';
 import { RewindTracker } from './rewind-tracker.js';
@@ -216,7 +216,7 @@ export class Failover {
     try {
       return await call();
     } catch (error) {
-      const isAsked = error instanceof ClientError && error.reason === 'PROOF_NEEDED';
+      const isAsked = hasReason(error, 'PROOF_NEEDED');
       if (!isAsked || !(await this.options.onProofNeeded?.())) throw error;
       return call();
     }

@@ -1,6 +1,6 @@
 import { useCallback, useState } from 'react';
 import type { ReactNode } from 'react';
-import { ClientError } from '../../../src/client/client-error.js';
+import { hasReason } from '../../../src/client/client-error.js';
 import type { Timeline } from '../../../src/client/timeline.js';
 import { isolated } from '../ui/text/bidi-isolate.js';
 import { About } from '../groups/join-page.js';
@@ -78,6 +78,6 @@ export function NonMemberPane({ timeline }: { readonly timeline: Timeline }): Re
 
 /** No group is open to guests. */
 function noneForGuests(error: unknown): undefined {
-  if (error instanceof ClientError && error.reason === 'MEMBERS_ONLY') return undefined;
+  if (hasReason(error, 'MEMBERS_ONLY')) return undefined;
   throw error;
 }

@@ -1,6 +1,6 @@
 import { useCallback, useMemo, useState } from 'react';
 import type { ReactNode } from 'react';
-import { ClientError } from '../../../src/client/client-error.js';
+import { ClientError, hasReason } from '../../../src/client/client-error.js';
 import { typedUsername } from '../../../src/client/input/typed-username.js';
 import { InvitationClient } from '../../../src/client/mail/invitation-client.js';
 import type { OpenedInvitation } from '../../../src/client/mail/invitation-client.js';
@@ -36,7 +36,7 @@ export function EmailInvitationPage({ code, signedInAs }: EmailInvitationPagePro
   const load = useCallback(
     async (signal: AbortSignal) =>
       client.look(code, { signal }).catch((error: unknown) => {
-        if (error instanceof ClientError && error.reason === 'EMAIL_INVITATION_ENDED') return error.message;
+        if (hasReason(error, 'EMAIL_INVITATION_ENDED')) return error.message;
         throw error;
       }),
     [client, code, attempt],

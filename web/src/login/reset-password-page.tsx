@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { SubmitEvent } from 'react';
-import { ClientError } from '../../../src/client/client-error.js';
+import { ClientError, hasReason } from '../../../src/client/client-error.js';
 import { resetLinkOf, resetPassword } from '../../../src/client/login/anonymous-requests.js';
 import { useApp } from '../session/session-context.js';
 import { Button } from '../ui/controls/button.js';
@@ -36,7 +36,7 @@ export function ResetPasswordPage({ code }: { readonly code: string }) {
       (found) => setLink({ state: 'works', ...found }),
       (error: unknown) => {
         if (signal.aborted) return;
-        const ended = error instanceof ClientError && error.reason === 'RESET_ENDED';
+        const ended = hasReason(error, 'RESET_ENDED');
         // After other errors, show the form: saving the password may still work.
         setLink(
           ended ? { state: 'ended', why: error.message } : { state: 'works', username: '', first: false },

@@ -6,7 +6,7 @@ import { pollState } from '../../../client/display-text/poll-state.js';
 import { InvalidArgumentError, Option } from 'commander';
 import type { Command } from 'commander';
 import type { ChatClient } from '../../../client/chat-client.js';
-import { ClientError } from '../../../client/client-error.js';
+import { hasReason } from '../../../client/client-error.js';
 import { titledExcerpt } from '../../../client/display-text/files-text.js';
 import { printableExcerpt } from '../../../client/display-text/printable-excerpt.js';
 import { printable } from '../../../client/display-text/printable.js';
@@ -183,8 +183,7 @@ function hitRow({ message, excerpt, unjoinedGroup }: SearchHit, name: string): r
 
 /** The server's message is about an id, but somebody was named with whom there is no conversation yet. */
 function withPlace(error: unknown, name: string | undefined): unknown {
-  if (!(error instanceof ClientError && error.reason === 'CONVERSATION_NOT_FOUND') || name === undefined)
-    return error;
+  if (!hasReason(error, 'CONVERSATION_NOT_FOUND') || name === undefined) return error;
   const { reason } = error;
   const message = `Your conversation with ${name} has no messages yet. (${reason})`;
   return new CliError(exitStatus.refused, message, { cause: error, reason });

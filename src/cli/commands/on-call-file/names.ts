@@ -1,4 +1,4 @@
-import { ClientError } from '../../../client/client-error.js';
+import { hasReason } from '../../../client/client-error.js';
 import { maxNameLength, namePattern } from '../../../client/rules/limits.js';
 import { withoutAt } from '../../arguments/typed-people.js';
 import type { OnCallFile } from './file-schema.js';
@@ -106,7 +106,7 @@ export async function accountIdOf({ client }: Workspace, username: string): Prom
   try {
     return (await client.getAccount(username)).id;
   } catch (error) {
-    if (error instanceof ClientError && error.reason === 'ACCOUNT_NOT_FOUND') return undefined;
+    if (hasReason(error, 'ACCOUNT_NOT_FOUND')) return undefined;
     throw error;
   }
 }

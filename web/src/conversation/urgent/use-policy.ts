@@ -1,6 +1,7 @@
 import { useCallback } from 'react';
+import { unless } from '../../../../src/client/async/unless.js';
 import type { ChatClient } from '../../../../src/client/chat-client.js';
-import { ClientError } from '../../../../src/client/client-error.js';
+import { hasReason } from '../../../../src/client/client-error.js';
 import { UrgentClient } from '../../../../src/client/rpc/urgent-client.js';
 import type { EscalationPolicy, SharedPolicy } from '../../../../src/client/rpc/urgent-client.js';
 import { useSession } from '../../session/session-context.js';
@@ -28,10 +29,6 @@ export function usePolicy(groupId: string, withChoices: boolean): Loaded<Policie
 
 /** Guests have none. */
 async function readChoices(client: ChatClient, signal: AbortSignal): Promise<readonly SharedPolicy[]> {
-  try {
-    return await UrgentClient.of(client).listSharedPolicies({ signal });
-  } catch (error) {
-    if (error instanceof ClientError && error.reason === 'MEMBERS_ONLY') return [];
-    throw error;
-  }
+  const reading = UrgentClient.of(client).listSharedPolicies({ signal });
+  return (await unless((error) => hasReason(error, 'MEMBERS_ONLY'), reading)) ?? [];
 }

@@ -1,7 +1,7 @@
 import type { FileClient } from '../../../../src/client/files/file-client.js';
 import { isEncryptedFile } from '../../../../src/client/files/file-client.js';
 import type { FilePlace, PreviewSize } from '../../../../src/client/files/file-transfer.js';
-import { ClientError } from '../../../../src/client/client-error.js';
+import { ClientError, hasReason } from '../../../../src/client/client-error.js';
 import type { FileInfo } from '../../../../src/client/types.js';
 import { BlobCache } from './blob-cache.js';
 import { isShownWhole, shownTypes } from '../file-types/file-kind.js';
@@ -33,7 +33,7 @@ export function isGone(error: unknown): boolean {
 }
 
 export function hasNoPreview(error: unknown): boolean {
-  return error instanceof ClientError && error.reason === 'PREVIEW_NOT_FOUND';
+  return hasReason(error, 'PREVIEW_NOT_FOUND');
 }
 
 /** Whether the picture is one that every browser shows. */

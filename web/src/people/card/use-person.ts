@@ -1,5 +1,5 @@
 import { useCallback } from 'react';
-import { ClientError } from '../../../../src/client/client-error.js';
+import { hasReason } from '../../../../src/client/client-error.js';
 import { TeamClient } from '../../../../src/client/rpc/team-client.js';
 import type { TeamSummary } from '../../../../src/client/rpc/team-client.js';
 import type { Profile } from '../../../../src/client/types.js';
@@ -35,8 +35,7 @@ export function usePerson(username: string): Person {
         people.learn(profiles);
         return { teams, isMissing: false };
       } catch (error) {
-        if (error instanceof ClientError && error.reason === 'ACCOUNT_NOT_FOUND')
-          return { teams: [], isMissing: true };
+        if (hasReason(error, 'ACCOUNT_NOT_FOUND')) return { teams: [], isMissing: true };
         throw error;
       }
     },

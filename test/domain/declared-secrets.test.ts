@@ -8,7 +8,7 @@ import { allAuditActions, allSecrets, features } from '../../src/features/featur
 import { revocableRows } from '../../src/features/secrets/secret.js';
 import { startBotWorld } from '../testkit/domain/bots.js';
 
-const record = defineRecord<object>('test link', {});
+const record = defineRecord('test link', {});
 const words = { noun: 'test link', advice: 'Create new ones.' };
 
 it.each(['user', 'conversation', 'service'] as const)(

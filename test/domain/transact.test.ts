@@ -14,7 +14,7 @@ import { LmdbStore } from '../../src/storage/lmdb/lmdb-store.js';
 import { silentLogger } from '../testkit/domain/test-chat.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
-const record = defineRecord<{ count: number }>('counter', { count: kinds.number });
+const record = defineRecord('counter', { count: kinds.number });
 const counters = defineTable({ key: keyIn.user<[name: string]>('x'), record });
 const counter = counters.at('ann', 'a');
 

@@ -16,7 +16,7 @@ export type Uploader = Pick<Caller, 'accountId' | 'reach'>;
 /** What a token of reach `all` has uploaded may be meant for any conversation, so it is closed to the bot's other tokens. */
 export function ownsFile(
   { accountId, reach }: Uploader,
-  file: { readonly ownerId: string; readonly reach?: 'all' },
+  file: { readonly ownerId: string; readonly reach?: 'all' | undefined },
 ): boolean {
   return file.ownerId === accountId && (file.reach === undefined || reach === 'all');
 }

@@ -1,128 +1,114 @@
 import { blockBytes, hashBytes, chunkBytes } from '../../storage/blobs/blob-store.js';
 import type { Chunk } from '../../storage/blobs/blob-store.js';
-import type { Time } from '../context/types.js';
 import { keyIn } from '../tables/partitions.js';
 import { defineRecord, kinds } from '../tables/record.js';
+import type { RecordOf } from '../tables/record.js';
 import { defineTable } from '../tables/table.js';
 import type { Axis } from './pack-keys.js';
 
-const { text, number, flag, bytes, listOf } = kinds;
+const { text, number, time, flag, bytes, listOf } = kinds;
 
 /** Partition conversation: a file with some of its messages (docs/development/design/history.md#packs). */
-export type PackRecord = {
+export type PackRecord = RecordOf<typeof packRecord>;
+const packRecord = defineRecord('pack', {
   /** Number of the last message in it. */
-  readonly last: number;
+  last: number,
   /** Random. Each version of a pack has its own. */
-  readonly fileId: string;
+  fileId: text,
   /** Where each compressed block ends. The last one is the size of the file. */
-  readonly ends: readonly number[];
+  ends: listOf(number),
   /** Those of all chunks, one after the other. */
-  readonly hashes: Uint8Array;
+  hashes: bytes,
   /** The file comes from a backup, so the revisions in it are those of another store. */
-  readonly restored: boolean;
-};
+  restored: flag,
+});
 
 /**
  * Partition conversation: a file that no pack refers to, and that must not be deleted yet. Either it is being written, or
  * a newer version has replaced it and a backup may still need it. The key has its id.
  */
-export type LooseRecord = { readonly size: number; readonly time: Time };
+export type LooseRecord = RecordOf<typeof looseRecord>;
+const looseRecord = defineRecord('loose pack', { size: number, time });
 
 /** No side row with a higher anchor is packed, or is being packed. */
-export type Watermark = { readonly seq: number; readonly turn: number };
+export type Watermark = RecordOf<typeof watermarkRecord>;
+const watermarkRecord = defineRecord('fence of packs', { seq: number, turn: number });
 
 /** Partition conversation: what reads and deletions of side rows must know of its packs. Written whenever they change. */
-export type MarkRecord = Watermark & {
+export type MarkRecord = RecordOf<typeof markRecord>;
+const markRecord = defineRecord('mark of packs', {
+  /** A `Watermark`. */
+  seq: number,
+  turn: number,
   /** Increases whenever a pack is written. */
-  readonly generation: number;
+  generation: number,
   /** The packs of the last generations, latest first, by `indexName`. Cached indexes of other packs stay valid. */
-  readonly rewritten: readonly string[];
+  rewritten: listOf(text),
   /** The kinds of rows for which there are range tombstones. */
-  readonly cleared: readonly string[];
+  cleared: listOf(text),
   /** Number of the last range tombstone. */
-  readonly lastTombstone: number;
-};
+  lastTombstone: number,
+});
 
 /** Partition conversation: where the side rows of a pack are (side-index.ts). */
-export type IndexRecord = {
-  readonly blocks: Uint8Array;
+export type IndexRecord = RecordOf<typeof indexRecord>;
+const indexRecord = defineRecord('index of a pack', {
+  blocks: bytes,
   /** A Bloom filter of the rows' kinds with their prefixes. */
-  readonly filter: Uint8Array;
+  filter: bytes,
   /** The rows come from a backup, so their revisions are those of another store. */
-  readonly restored: boolean;
-};
+  restored: flag,
+});
 
 /** What all packs contain, for the status. */
-export type PackTotals = {
-  readonly messages: number;
-  readonly bytes: number;
+export type PackTotals = RecordOf<typeof packTotalsRecord>;
+const packTotalsRecord = defineRecord('totals of packs', {
+  messages: number,
+  bytes: number,
   /** Number of messages that are due, but still in the store. */
-  readonly waiting: number;
-};
+  waiting: number,
+});
 
 export const packTables = {
   pack: defineTable({
     key: keyIn.conversation<[number: number]>('lp'),
-    record: defineRecord<PackRecord>('pack', {
-      last: number,
-      fileId: text,
-      ends: listOf(number),
-      hashes: bytes,
-      restored: flag,
-    }),
+    record: packRecord,
     backup: 'lasting',
   }),
   /** Tells the feed which deletions of the same revision are the packer's (pack-fence.ts). Before all other rows of packs, so that the deletion of a conversation stops the packer first. */
   fence: defineTable({
     key: keyIn.conversation('lf'),
-    record: defineRecord<Watermark>('fence of packs', { seq: number, turn: number }),
+    record: watermarkRecord,
     backup: false,
   }),
-  mark: defineTable({
-    key: keyIn.conversation('lm'),
-    record: defineRecord<MarkRecord>('mark of packs', {
-      seq: number,
-      turn: number,
-      generation: number,
-      rewritten: listOf(text),
-      cleared: listOf(text),
-      lastTombstone: number,
-    }),
-  }),
+  mark: defineTable({ key: keyIn.conversation('lm'), record: markRecord }),
   index: defineTable({
     key: keyIn.conversation<[axis: Axis, number: number]>('lr'),
-    record: defineRecord<IndexRecord>('index of a pack', { blocks: bytes, filter: bytes, restored: flag }),
+    record: indexRecord,
     backup: 'lasting',
   }),
   /** The ranges of side rows that one commit has deleted (tombstones.ts). */
   rangeTombstone: defineTable({
     key: keyIn.conversation<[number: number]>('lv'),
-    record: defineRecord<{ readonly ranges: Uint8Array }>('range tombstone', { ranges: bytes }),
+    record: defineRecord('range tombstone', { ranges: bytes }),
   }),
   loose: defineTable({
     key: keyIn.conversation<[fileId: string]>('ll'),
-    record: defineRecord<LooseRecord>('loose pack', { size: number, time: number }),
+    record: looseRecord,
     backup: false,
   }),
   /** The rows of old uploads (upload-block.ts). Backups have the rows themselves, each chunk with its content. */
   uploads: defineTable({
     key: keyIn.file<[lastId: string]>('m'),
-    record: defineRecord<{ readonly block: Uint8Array }>('block of uploads', { block: bytes }),
+    record: defineRecord('block of uploads', { block: bytes }),
     backup: false,
   }),
   /** The import during which messages may be packed (packable-import.ts). */
   packable: defineTable({
     key: keyIn.store('packable'),
-    record: defineRecord<{ readonly file: string }>('packable import', { file: text }),
+    record: defineRecord('packable import', { file: text }),
   }),
-  totals: defineTable({
-    key: keyIn.store('packs'),
-    record: defineRecord<PackTotals>('totals of packs', {
-      messages: number,
-      bytes: number,
-      waiting: number,
-    }),
-  }),
+  totals: defineTable({ key: keyIn.store('packs'), record: packTotalsRecord }),
 };
 
 export function sizeOf({ ends }: Pick<PackRecord, 'ends'>): number {

@@ -1,45 +1,46 @@
-import type { ServiceRole, Time } from '../context/types.js';
 import { defineRecord, kinds, since } from './record.js';
+import type { RecordOf } from './record.js';
 import { keyAs, keyIn, partitions } from './partitions.js';
 import { defineTable } from './table.js';
 
-const { text, number, flag, oneOf } = kinds;
+const { text, time, flag, oneOf } = kinds;
 
 /** The key has the folded username. */
-export type AccountRecord = {
-  readonly id: string;
-  readonly username: string;
-  readonly passwordHash: string;
-  readonly createTime: Time;
+export type AccountRecord = RecordOf<typeof accountRecord>;
+const accountRecord = defineRecord('account', {
+  id: text,
+  username: text,
+  passwordHash: text,
+  createTime: time,
   /**
    * 'disabled': nobody can log in to the account or find it, but all data stays. 'reserved': the account was
    * deleted, and its name can't be used again; or the name is a team's.
    */
-  readonly state: 'active' | 'deleting' | 'disabled' | 'reserved';
+  state: oneOf('active', 'deleting', 'disabled', 'reserved'),
   /** Shown beside the username; '': none. */
-  readonly displayName: string;
+  displayName: since(2, text, ''),
   /** A short text about what the user is doing, such as "on call"; '': none. */
-  readonly status: string;
+  status: since(2, text, ''),
   /** Role in the whole service. */
-  readonly role: ServiceRole;
+  role: since(2, oneOf('owner', 'administrator', 'member', 'guest'), 'member'),
   /** The user can read, but not send anything. */
-  readonly silenced: boolean;
+  silenced: since(2, flag, false),
   /** Hide from others whether the user is online, and whether it is typing. */
-  readonly hidesPresence: boolean;
-  readonly hidesTyping: boolean;
+  hidesPresence: since(2, flag, false),
+  hidesTyping: since(2, flag, false),
   /** Hides what the user has read from others, and what they have read from the user. */
-  readonly hidesReading: boolean;
+  hidesReading: since(3, flag, false),
   /** Id of a file with a picture of the person; '': none. */
-  readonly picture: string;
+  picture: since(3, text, ''),
   /** The job title; '': none. */
-  readonly title: string;
+  title: since(4, text, ''),
   /** An IANA name; '': none. */
-  readonly timeZone: string;
+  timeZone: since(4, text, ''),
   /** The user has removed the time zone, so no device fills it in again. */
-  readonly hidesTimeZone: boolean;
+  hidesTimeZone: since(4, flag, false),
   /** From then on, readers leave out the status; 0: never. */
-  readonly statusExpireTime: Time;
-};
+  statusExpireTime: since(4, time, 0),
+});
 
 /** These fields until somebody sets them. */
 export const noProfileDetails = {
@@ -67,74 +68,40 @@ export const plainAccount = {
  * a deleted account. A password change rewrites the record, and so stops concurrent logins with the old
  * password.
  */
-export type ProfileRecord = {
-  readonly username: string;
-  readonly createTime: Time;
-  readonly state: 'active' | 'deleting' | 'disabled';
-};
+export type ProfileRecord = RecordOf<typeof profileRecord>;
+const profileRecord = defineRecord('profile', {
+  username: text,
+  createTime: time,
+  state: oneOf('active', 'deleting', 'disabled'),
+});
 
 /**
  * Work on an account or a group that spans partitions. It is stored before the first step and
  * removed after the last, so that another node can complete it.
  */
-export type TaskRecord = {
+export type TaskRecord = RecordOf<typeof taskRecord>;
+const taskRecord = defineRecord('task', {
   /** The key has the id of the account, or for 'deleteGroup' that of the group. */
-  readonly kind: 'delete' | 'endSessions' | 'deleteGroup';
+  kind: oneOf('delete', 'endSessions', 'deleteGroup'),
   /** Folded username of the account. For 'deleteGroup': that of the owner who deletes the group. */
-  readonly folded: string;
+  folded: text,
   /** For 'endSessions': the session to keep, and the hash of the new password. */
-  readonly keepSession: string;
-  readonly passwordHash: string;
+  keepSession: text,
+  passwordHash: text,
   /** For 'deleteGroup': account id of the owner who deletes the group. */
-  readonly accountId: string;
+  accountId: since(2, text, ''),
   /** For 'delete': nobody else can get the username. */
-  readonly keepName: boolean;
+  keepName: since(2, flag, false),
   /** For 'delete': also deletes the account's messages for everyone. */
-  readonly erase: boolean;
-};
+  erase: since(2, flag, false),
+});
 
 export const accountTables = {
-  account: defineTable({
-    key: keyAs<[folded: string]>(partitions.account),
-    record: defineRecord<AccountRecord>('account', {
-      id: text,
-      username: text,
-      passwordHash: text,
-      createTime: number,
-      state: oneOf('active', 'deleting', 'disabled', 'reserved'),
-      displayName: since(2, text, ''),
-      status: since(2, text, ''),
-      role: since(2, oneOf('owner', 'administrator', 'member', 'guest'), 'member'),
-      silenced: since(2, flag, false),
-      hidesPresence: since(2, flag, false),
-      hidesTyping: since(2, flag, false),
-      hidesReading: since(3, flag, false),
-      picture: since(3, text, ''),
-      title: since(4, text, ''),
-      timeZone: since(4, text, ''),
-      hidesTimeZone: since(4, flag, false),
-      statusExpireTime: since(4, number, 0),
-    }),
-  }),
+  account: defineTable({ key: keyAs<[folded: string]>(partitions.account), record: accountRecord }),
   profile: defineTable({
     key: keyIn.user('p'),
-    record: defineRecord<ProfileRecord>('profile', {
-      username: text,
-      createTime: number,
-      state: oneOf('active', 'deleting', 'disabled'),
-    }),
+    record: profileRecord,
     export: 'custom',
   }),
-  task: defineTable({
-    key: keyAs<[accountId: string]>(partitions.task),
-    record: defineRecord<TaskRecord>('task', {
-      kind: oneOf('delete', 'endSessions', 'deleteGroup'),
-      folded: text,
-      keepSession: text,
-      passwordHash: text,
-      accountId: since(2, text, ''),
-      keepName: since(2, flag, false),
-      erase: since(2, flag, false),
-    }),
-  }),
+  task: defineTable({ key: keyAs<[accountId: string]>(partitions.task), record: taskRecord }),
 };

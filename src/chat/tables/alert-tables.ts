@@ -2,25 +2,27 @@ import { firstAcknowledgement } from '../../model/content/urgent-actions.js';
 import type { Time } from '../context/types.js';
 import { keyIn } from './partitions.js';
 import { defineRecord, kinds } from './record.js';
+import type { RecordOf } from './record.js';
 import type { StoredUrgent } from './stored-content.js';
 import { defineTable } from './table.js';
 
-const { text, number, flag, listOf } = kinds;
+const { text, number, time, flag, listOf } = kinds;
 
 /** What an urgent message keeps from one opening to the next. */
-export type PageRecord = {
+export type PageRecord = RecordOf<typeof pageRecord>;
+const pageRecord = defineRecord('alert', {
   /** Of the last opening that has ended. Devices and the timeline need numbers that never decrease. */
-  readonly lastAttempt: number;
+  lastAttempt: number,
   /** The teams and schedules that the send and hand-overs have addressed. */
-  readonly teams: readonly string[];
+  teams: listOf(text),
   /** From the policy at the time of the send; 0: off. */
-  readonly pageAgainSeconds: number;
-  readonly pagesLeft: number;
+  pageAgainSeconds: number,
+  pagesLeft: number,
   /** A person has sent it. */
-  readonly isPersonal: boolean;
+  isPersonal: flag,
   /** A name for each snooze, escalation and hand-over, by which its retry is recognized. */
-  readonly requests: readonly string[];
-};
+  requests: listOf(text),
+});
 
 /** For a message that was imported, or sent before schema 7. No opening of it had this many attempts. */
 export const untracked: PageRecord = {
@@ -33,7 +35,8 @@ export const untracked: PageRecord = {
 };
 
 /** 0: it hasn't happened. */
-export type HistoryRecord = { readonly acknowledgeTime: Time; readonly resolveTime: Time };
+export type HistoryRecord = RecordOf<typeof historyRecord>;
+const historyRecord = defineRecord('past alert', { acknowledgeTime: time, resolveTime: time });
 
 export function historyOf(urgent: StoredUrgent): HistoryRecord {
   const { acknowledgeTime = 0 } = firstAcknowledgement(urgent);
@@ -55,34 +58,24 @@ export function pageAgainTime(
 
 /** All of these are written in the commits that change the message's summary. */
 export const pageTables = {
-  alert: defineTable({
-    key: keyIn.conversation<[seq: number]>('us'),
-    record: defineRecord<PageRecord>('alert', {
-      lastAttempt: number,
-      teams: listOf(text),
-      pageAgainSeconds: number,
-      pagesLeft: number,
-      isPersonal: flag,
-      requests: listOf(text),
-    }),
-  }),
+  alert: defineTable({ key: keyIn.conversation<[seq: number]>('us'), record: pageRecord }),
   /** Exists exactly while the summary has a `reopenTime`. */
   reopening: defineTable({
     key: keyIn.conversation<[seq: number]>('uw'),
-    record: defineRecord<{ readonly time: Time }>('reopening', { time: number }),
+    record: defineRecord('reopening', { time }),
   }),
   /** An acknowledged or expired message. It is listed as unresolved `until` then. */
   unresolved: defineTable({
     key: keyIn.conversation<[endTime: Time, seq: number]>('uu'),
-    record: defineRecord<{ readonly until: Time }>('unresolved alert', { until: number }),
+    record: defineRecord('unresolved alert', { until: time }),
   }),
   /** The message's source will report a recovery. Until then, or until a person resolves it, it is listed as unresolved. */
   firing: defineTable({
     key: keyIn.conversation<[seq: number]>('uf'),
-    record: defineRecord<object>('firing alert', {}),
+    record: defineRecord('firing alert', {}),
   }),
   alertHistory: defineTable({
     key: keyIn.conversation<[createTime: Time, seq: number]>('uh'),
-    record: defineRecord<HistoryRecord>('past alert', { acknowledgeTime: number, resolveTime: number }),
+    record: historyRecord,
   }),
 };

@@ -1,59 +1,47 @@
-import type { Time } from '../context/types.js';
 import { keyIn } from './partitions.js';
 import { defineRecord, kinds } from './record.js';
+import type { RecordOf } from './record.js';
 import { defineTable } from './table.js';
 
-const { text, number, listOf } = kinds;
+const { text, number, time, listOf } = kinds;
 
 /** Partition user: a person whom the user blocks. The key has that person's account id. */
-export type BlockRecord = { readonly createTime: Time };
+export type BlockRecord = RecordOf<typeof blockRecord>;
+const blockRecord = defineRecord('block', { createTime: time });
 
 /**
  * Partition user: written with every change to the user's blocks. It stays after the last block has ended.
  */
-export type BlockingRecord = {
+export type BlockingRecord = RecordOf<typeof blockingRecord>;
+const blockingRecord = defineRecord('count of blocks', {
   /** People who are blocked now. */
-  readonly count: number;
-};
+  count: number,
+});
 
 /** Partition conversation: the open reports of a message in a group, as parallel lists. */
-export type ReportRecord = {
+export type ReportRecord = RecordOf<typeof reportRecord>;
+const reportRecord = defineRecord('report', {
   /** Numbers of the members who have reported it. */
-  readonly reporters: readonly number[];
-  readonly reasons: readonly string[];
-  readonly times: readonly Time[];
-};
+  reporters: listOf(number),
+  reasons: listOf(text),
+  times: listOf(time),
+});
 
 /** Partition conversation: the messages of a group that have open reports, in order. */
-export type ReportedRecord = {
-  readonly seqs: readonly number[];
+export type ReportedRecord = RecordOf<typeof reportedRecord>;
+const reportedRecord = defineRecord('list of reports', {
+  seqs: listOf(number),
   /** For each message, the number of the member who reported it first. */
-  readonly first: readonly number[];
-};
+  first: listOf(number),
+});
 
 export const blockTables = {
-  block: defineTable({
-    key: keyIn.user<[blockedId: string]>('b'),
-    record: defineRecord<BlockRecord>('block', { createTime: number }),
-  }),
+  block: defineTable({ key: keyIn.user<[blockedId: string]>('b'), record: blockRecord }),
   blocking: defineTable({
     key: keyIn.user('bn'),
-    record: defineRecord<BlockingRecord>('count of blocks', { count: number }),
+    record: blockingRecord,
     changeEvent: { list: 'blocks', always: true },
   }),
-  report: defineTable({
-    key: keyIn.conversation<[seq: number]>('q'),
-    record: defineRecord<ReportRecord>('report', {
-      reporters: listOf(number),
-      reasons: listOf(text),
-      times: listOf(number),
-    }),
-  }),
-  reported: defineTable({
-    key: keyIn.conversation('qn'),
-    record: defineRecord<ReportedRecord>('list of reports', {
-      seqs: listOf(number),
-      first: listOf(number),
-    }),
-  }),
+  report: defineTable({ key: keyIn.conversation<[seq: number]>('q'), record: reportRecord }),
+  reported: defineTable({ key: keyIn.conversation('qn'), record: reportedRecord }),
 };

@@ -2,9 +2,10 @@ import { isoTime } from '../context/iso-time.js';
 import type { Time } from '../context/types.js';
 import { keyIn } from './partitions.js';
 import { defineRecord, kinds } from './record.js';
+import type { RecordOf } from './record.js';
 import { defineTable } from './table.js';
 
-const { number, listOf, text, bytes } = kinds;
+const { number, time, listOf, text, bytes } = kinds;
 
 /**
  * Wrong codes of one place. All places from which the owner has never logged in count as one, so that many machines together
@@ -60,13 +61,14 @@ export type FactorsRecord = {
 };
 
 /** Partition user: a login that waits for its second step. The key has the hash of its ticket. */
-export type TicketRecord = {
-  readonly expireTime: Time;
+export type TicketRecord = RecordOf<typeof ticketRecord>;
+const ticketRecord = defineRecord('login ticket', {
+  expireTime: time,
   /** Hash of the network that the login comes from. */
-  readonly origin: string;
+  origin: text,
   /** The owner has logged in from this network before. */
-  readonly isKnown: boolean;
-};
+  isKnown: kinds.flag,
+});
 
 type Row = readonly unknown[];
 
@@ -124,11 +126,7 @@ export const noFactors: FactorsRecord = {
 export const factorTables = {
   loginTicket: defineTable({
     key: keyIn.user<[hash: string]>('lt'),
-    record: defineRecord<TicketRecord>('login ticket', {
-      expireTime: number,
-      origin: text,
-      isKnown: kinds.flag,
-    }),
+    record: ticketRecord,
     backup: false,
   }),
   /** Second factors. */

@@ -1,14 +1,16 @@
 import { keyIn } from './partitions.js';
 import { defineRecord, kinds } from './record.js';
+import type { RecordOf } from './record.js';
 import { defineTable } from './table.js';
 
 /** Partition user: the person's keywords as typed. It stays when the last one is removed, so that streams can catch up. */
-export type KeywordsRecord = { readonly words: readonly string[] };
+export type KeywordsRecord = RecordOf<typeof keywordsRecord>;
+const keywordsRecord = defineRecord('list of keywords', { words: kinds.listOf(kinds.text) });
 
 export const keywordTables = {
   keywords: defineTable({
     key: keyIn.user('kw'),
-    record: defineRecord<KeywordsRecord>('list of keywords', { words: kinds.listOf(kinds.text) }),
+    record: keywordsRecord,
     changeEvent: 'keywords',
     accountExport: {
       position: 40,

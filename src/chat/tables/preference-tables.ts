@@ -1,22 +1,22 @@
 import { layoutNames } from '../../model/layout.js';
-import type { Layout, Preferences } from '../../model/layout.js';
+import type { Preferences } from '../../model/layout.js';
 import type { Entry } from '../../storage/kv/store.js';
 import { keyIn } from './partitions.js';
 import { defineRecord, kinds } from './record.js';
+import type { RecordOf } from './record.js';
 import { defineTable } from './table.js';
 
 /** Partition user. The row stays when the choice is withdrawn, so that other devices learn of that. */
-export type PreferencesRecord = {
+export type PreferencesRecord = RecordOf<typeof preferencesRecord>;
+const preferencesRecord = defineRecord('preferences', {
   /** '': the service's default. */
-  readonly layout: Layout | '';
-};
+  layout: kinds.oneOf('', ...layoutNames),
+});
 
 export const preferenceTables = {
   preferences: defineTable({
     key: keyIn.user('pf'),
-    record: defineRecord<PreferencesRecord>('preferences', {
-      layout: kinds.oneOf('', ...layoutNames),
-    }),
+    record: preferencesRecord,
     changeEvent: 'preferences',
     accountExport: {
       position: 160,

@@ -1,8 +1,11 @@
+import { kinds } from './record.js';
+
 /**
  * Which messages of a conversation a person may read: message numbers at which reading alternately begins and
  * ends. `[]` is nothing, `[1]` is everything, and `[3, 7, 9]` is 3 to 6 and everything from 9 on.
  */
 export type Readable = readonly number[];
+export const isRanges: (value: unknown) => value is Readable = kinds.listOf(kinds.number);
 
 export const everything: Readable = [1];
 

@@ -7,7 +7,7 @@ vi.hoisted(() => {
   process.env.MSGPACKR_NATIVE_ACCELERATION_DISABLED = 'true';
 });
 
-const note = defineRecord<{ readonly text: string }>('note', { text: kinds.text });
+const note = defineRecord('note', { text: kinds.text });
 const long = 'x'.repeat(300);
 
 it('keeps a byte order mark at the start of a text without the native part of msgpackr', () => {

@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest';
 import { pack, unpack } from 'msgpackr';
 import { defineCompactRecord, defineRecord, kinds, optionalSince, since } from './record.js';
+import type { RecordOf } from './record.js';
 
-const pet = defineRecord<{ readonly name: string; readonly age: number | null }>('pet', {
+const pet = defineRecord('pet', {
   name: kinds.text,
   age: since(2, kinds.maybe(kinds.number), null),
 });
@@ -29,15 +30,6 @@ it.each([
   expect(() => pet.decode(bytes)).toThrow(expect.objectContaining({ code: 'CORRUPT' }));
 });
 
-type NextPet = {
-  readonly name: string;
-  readonly age: number | null;
-  readonly tricks: readonly string[];
-  readonly tame?: boolean;
-  readonly owner?: string;
-  readonly chip?: number;
-};
-
 const nextFields = {
   name: kinds.text,
   age: since(2, kinds.maybe(kinds.number), null),
@@ -46,8 +38,8 @@ const nextFields = {
   owner: optionalSince(5, kinds.text),
   chip: optionalSince(6, kinds.number),
 };
-const nextPet = defineRecord<NextPet>('pet', nextFields);
-const compactPet = defineCompactRecord<NextPet>('pet', nextFields);
+const nextPet = defineRecord('pet', nextFields);
+const compactPet = defineCompactRecord('pet', nextFields);
 const rex = { name: 'Rex', age: null, tricks: [] };
 
 it('reads older versions with the defaults', () => {
@@ -55,7 +47,7 @@ it('reads older versions with the defaults', () => {
   expect(nextPet.decode(pet.encode({ name: 'Rex', age: 3 }))).toEqual({ ...rex, age: 3 });
 });
 
-it.each<[Partial<NextPet>, unknown[], unknown[]]>([
+it.each<[Partial<RecordOf<typeof nextPet>>, unknown[], unknown[]]>([
   [{}, [3, 'Rex', null, []], [1, 'Rex']],
   [{ age: 0 }, [3, 'Rex', 0, []], [2, 'Rex', 0]],
   [{ tricks: ['sit'] }, [3, 'Rex', null, ['sit']], [3, 'Rex', null, ['sit']]],

@@ -1,12 +1,14 @@
 import { compileFunction } from 'node:vm';
 import { pack, unpack } from 'msgpackr';
 import { StoreError } from '../../storage/kv/store-error.js';
+import type { Time } from '../context/types.js';
 
 type Kind<T> = (value: unknown) => value is T;
 
 export const kinds = {
   text: (value: unknown): value is string => typeof value === 'string',
   number: (value: unknown): value is number => typeof value === 'number' && Number.isSafeInteger(value),
+  time: (value: unknown): value is Time => Number.isSafeInteger(value),
   bytes: (value: unknown): value is Uint8Array => value instanceof Uint8Array,
   flag: (value: unknown): value is boolean => typeof value === 'boolean',
   maybe:
@@ -44,21 +46,35 @@ export type RecordType<T> = {
   decode(bytes: Uint8Array): T;
 };
 
-type Field<T> = {
+/** The records of a `RecordType` or a table. */
+export type RecordOf<Of extends RecordType<object>> = ReturnType<Of['decode']>;
+
+type Field<T, IsOptional = boolean> = {
   readonly kind: Kind<T>;
   /** The first version of the record that has the field. */
   readonly version: number;
   /** An optional field is read as undefined from older versions, and any other as `blank`. */
-  readonly isOptional: boolean;
+  readonly isOptional: IsOptional;
   /** Stored in place of undefined. */
   readonly blank: T | undefined;
 };
 
 /** Fields are stored in this order. Add new ones at the end with `since` or `optionalSince`, and never reorder them. */
 type Fields<T> = { readonly [K in keyof T]-?: Kind<T[K]> | Field<T[K]> };
+type AnyFields = Readonly<Record<string, Kind<unknown> | Field<unknown>>>;
+
+type ValueOf<F> = F extends Kind<infer T> | { readonly kind: Kind<infer T> } ? T : never;
+type Optional = { readonly isOptional: true };
+type Flat<T> = { [K in keyof T]: T[K] };
+/** Mapped from the fields' own keys, so that editors show a field's comment, and find and rename its uses. */
+type Inferred<F> = Flat<
+  { readonly [K in keyof F as F[K] extends Optional ? never : K]: ValueOf<F[K]> } & {
+    readonly [K in keyof F as F[K] extends Optional ? K : never]?: ValueOf<F[K]> | undefined;
+  }
+>;
 
 /** A field that `version` of its record has added. `before`: its value in older records. */
-export function since<T>(version: number, kind: Kind<T>, before: NoInfer<T>): Field<T> {
+export function since<T>(version: number, kind: Kind<T>, before: NoInfer<T>): Field<T, false> {
   return { kind, version, isOptional: false, blank: before };
 }
 
@@ -67,22 +83,27 @@ export function since<T>(version: number, kind: Kind<T>, before: NoInfer<T>): Fi
  * stored, so the previous release can read a record that doesn't use a new one. `blank` counts as unused, and is stored
  * if only a later field is used.
  */
-export function optionalSince<T>(version: number, kind: Kind<T>, blank?: NoInfer<T>): Field<T> {
+export function optionalSince<T>(version: number, kind: Kind<T>, blank?: NoInfer<T>): Field<T, true> {
   return { kind, version, isOptional: true, blank };
 }
 
-export function defineRecord<T extends object>(name: string, fields: Fields<T>): RecordType<T> {
+/** Infers the record's type from its fields. Pass the type only if other code owns it, such as the API's model. */
+export function defineRecord<F extends AnyFields>(name: string, fields: F): RecordType<Inferred<F>>;
+export function defineRecord<T extends object>(name: string, fields: Fields<T>): RecordType<T>;
+export function defineRecord(name: string, fields: AnyFields): RecordType<object> {
   return recordType(name, fields, false);
 }
 
 /** For numerous or often written rows: the added fields at the end aren't stored while they have their defaults. */
-export function defineCompactRecord<T extends object>(name: string, fields: Fields<T>): RecordType<T> {
+export function defineCompactRecord<F extends AnyFields>(name: string, fields: F): RecordType<Inferred<F>>;
+export function defineCompactRecord<T extends object>(name: string, fields: Fields<T>): RecordType<T>;
+export function defineCompactRecord(name: string, fields: AnyFields): RecordType<object> {
   return recordType(name, fields, true);
 }
 
-function recordType<T extends object>(name: string, declared: Fields<T>, isCompact: boolean): RecordType<T> {
+function recordType<T extends object>(name: string, declared: AnyFields, isCompact: boolean): RecordType<T> {
   const names = Object.keys(declared) as (keyof T)[];
-  const fields = Object.values<Kind<unknown> | Field<unknown>>(declared).map((field) =>
+  const fields = Object.values(declared).map((field) =>
     typeof field === 'function' ? since(1, field, undefined) : field,
   );
   const newest = fields.at(-1)?.version ?? 1;

@@ -2,9 +2,10 @@ import type { WeeklyWindow } from '../../model/content/on-call.js';
 import type { Time } from '../context/types.js';
 import { keyIn } from './partitions.js';
 import { defineRecord, kinds, optionalSince } from './record.js';
+import type { RecordOf } from './record.js';
 import { defineTable } from './table.js';
 
-const { text, number, flag, listOf, maybe } = kinds;
+const { text, number, time, flag, listOf, maybe } = kinds;
 
 /** See `Layer` in src/model/content/on-call.ts. An entry is an account id, `@` and a team's name, or '' for a vacant turn. */
 export type StoredLayer = readonly [
@@ -30,29 +31,40 @@ export type Roster = readonly [
 ];
 
 /** What held until a time, since the previous row's. `roster` is null if it didn't fit. */
-export type PastSettings = StoredSettings & { readonly until: Time; readonly roster: Roster | null };
+export type PastSettings = RecordOf<typeof pastSettingsRecord>;
+const pastSettingsRecord = defineRecord('past settings of a schedule', {
+  until: time,
+  timeZone: text,
+  layers: listOf(isLayer),
+  roster: maybe(isRoster),
+});
 
 /** Rewritten with each change of its overrides, so that it guards their list. */
-export type ScheduleRecord = StoredSettings & {
-  readonly name: string;
-  readonly ownerIds: readonly string[];
+export type ScheduleRecord = RecordOf<typeof scheduleRecord>;
+const scheduleRecord = defineRecord('on-call schedule', {
+  name: text,
+  /** The `StoredSettings`. */
+  timeZone: text,
+  layers: listOf(isLayer),
+  ownerIds: listOf(text),
   /** Counts the edits, but not the overrides. */
-  readonly version: number;
+  version: number,
   /** The number of the latest override. */
-  readonly lastOverride: number;
+  lastOverride: number,
   /** It stays here after it has taken effect, until the history is next written. */
-  readonly planned?: StoredPlan | undefined;
-};
+  planned: optionalSince(2, isPlan),
+});
 
 /** Among overlapping overrides, the one with the highest number counts. */
-export type OverrideRecord = {
-  readonly number: number;
-  readonly accountId: string;
-  readonly start: Time;
-  readonly end: Time;
+export type OverrideRecord = RecordOf<typeof overrideRecord>;
+const overrideRecord = defineRecord('override of a schedule', {
+  number,
+  accountId: text,
+  start: time,
+  end: time,
   /** The id of the only account whose shifts it takes. */
-  readonly replaces?: string | undefined;
-};
+  replaces: optionalSince(2, text),
+});
 
 /** The record with a planned change applied, if that has taken effect. It counts as an edit, so that older drafts fail. */
 export function recordAt(schedule: ScheduleRecord, now: Time): ScheduleRecord {
@@ -97,42 +109,20 @@ export function isRoster(value: unknown): value is Roster {
 }
 
 export const scheduleTables = {
-  schedule: defineTable({
-    key: keyIn.service<[name: string]>('oc'),
-    record: defineRecord<ScheduleRecord>('on-call schedule', {
-      name: text,
-      timeZone: text,
-      layers: listOf(isLayer),
-      ownerIds: listOf(text),
-      version: number,
-      lastOverride: number,
-      planned: optionalSince(2, isPlan),
-    }),
-  }),
+  schedule: defineTable({ key: keyIn.service<[name: string]>('oc'), record: scheduleRecord }),
   /** Ordered by their ends, so that a lookup skips those that are over. */
   override: defineTable({
     key: keyIn.service<[name: string, end: Time, number: number]>('oco'),
-    record: defineRecord<OverrideRecord>('override of a schedule', {
-      number,
-      accountId: text,
-      start: number,
-      end: number,
-      replaces: optionalSince(2, text),
-    }),
+    record: overrideRecord,
   }),
   /** Ordered by their ends too. */
   pastSettings: defineTable({
     key: keyIn.service<[name: string, until: Time]>('ocp'),
-    record: defineRecord<PastSettings>('past settings of a schedule', {
-      until: number,
-      timeZone: text,
-      layers: listOf(isLayer),
-      roster: maybe(isRoster),
-    }),
+    record: pastSettingsRecord,
   }),
   /** Who has reserved a name for a schedule. It outlasts the schedule, like the reservation. */
   scheduleCreator: defineTable({
     key: keyIn.service<[name: string]>('occ'),
-    record: defineRecord<{ readonly accountId: string }>('creator of a schedule', { accountId: text }),
+    record: defineRecord('creator of a schedule', { accountId: text }),
   }),
 };

@@ -1,19 +1,21 @@
-import type { ServiceRole, ServiceSettings, Suspension, Time } from '../context/types.js';
+import type { ServiceSettings, Suspension } from '../context/types.js';
 import { keyIn } from './partitions.js';
 import { defineRecord, kinds, optionalSince, since } from './record.js';
+import type { RecordOf } from './record.js';
 import { defineTable } from './table.js';
 
-const { text, number, flag, listOf, oneOf } = kinds;
+const { text, number, time, flag, listOf, oneOf } = kinds;
 
 /**
  * The owners and administrators of the service, as parallel lists. All other accounts are members or guests,
  * which is stored in the account.
  */
-export type StaffRecord = {
-  readonly accountIds: readonly string[];
-  readonly usernames: readonly string[];
-  readonly roles: readonly ('owner' | 'administrator')[];
-};
+export type StaffRecord = RecordOf<typeof staffRecord>;
+const staffRecord = defineRecord('staff', {
+  accountIds: listOf(text),
+  usernames: listOf(text),
+  roles: listOf(oneOf('owner', 'administrator')),
+});
 
 /** The permission to put new accounts into a group. */
 export type Admission = {
@@ -28,90 +30,74 @@ export function isAdmission(value: unknown): value is Admission {
 }
 
 /** An invitation to the service. The key has the hash of its code. */
-export type ServiceInvitationRecord = {
-  readonly creator: string;
-  readonly createTime: Time;
-  readonly expireTime: Time;
-  readonly maxUses: number;
-  readonly uses: number;
-  readonly role: ServiceRole;
+export type ServiceInvitationRecord = RecordOf<typeof serviceInvitationRecord>;
+const serviceInvitationRecord = defineRecord('invitation to the service', {
+  creator: text,
+  createTime: time,
+  expireTime: time,
+  maxUses: number,
+  uses: number,
+  role: oneOf('owner', 'administrator', 'member', 'guest'),
   /** Works only while the service has no owner. */
-  readonly first: boolean;
-  readonly groups?: readonly Admission[] | undefined;
-};
+  first: flag,
+  groups: optionalSince(2, listOf(isAdmission)),
+});
 
 /** Legal holds on accounts and groups, as parallel lists. */
-export type HoldsRecord = {
-  readonly ids: readonly string[];
-  readonly names: readonly string[];
-  readonly times: readonly Time[];
+export type HoldsRecord = RecordOf<typeof holdsRecord>;
+const holdsRecord = defineRecord('legal holds', {
+  ids: listOf(text),
+  names: listOf(text),
+  times: listOf(time),
   /** The hold has ended, and the texts kept for it are being erased. */
-  readonly ending: readonly boolean[];
-};
+  ending: listOf(flag),
+});
 
 /** Milliseconds for which a link works: for a forgotten password, and for the first password of a new account. */
 export const resetLife = { usual: 3_600_000, first: 7 * 86_400_000 } as const;
 
 /** A link for choosing a new password. The key has the account id. */
-export type ResetRecord = {
+export type ResetRecord = RecordOf<typeof resetRecord>;
+const resetRecord = defineRecord('reset of a password', {
   /** Hash of the code. */
-  readonly secret: string;
-  readonly username: string;
-  readonly expireTime: Time;
-};
+  secret: text,
+  username: text,
+  expireTime: time,
+});
 
 /** The head of the audit log. */
-export type LogHeadRecord = {
+export type LogHeadRecord = RecordOf<typeof logHeadRecord>;
+const logHeadRecord = defineRecord('end of the audit log', {
   /** Number of the last entry. */
-  readonly last: number;
-  readonly lastTime: Time;
-};
+  last: number,
+  lastTime: time,
+});
 
 /** An entry of the audit log. It never contains message texts or secrets. */
-export type LogRecord = {
-  readonly time: Time;
+export type LogRecord = RecordOf<typeof log>;
+const log = defineRecord('entry of the audit log', {
+  time,
   /** 'operator': a person with access to a server's data folder. 'nobody': a person who is not logged in. */
-  readonly by: 'account' | 'operator' | 'nobody';
-  readonly actorId: string;
-  /** A username. For an operator: the login name on the server's machine, which is not verified. */
-  readonly actor: string;
-  readonly address: string;
-  readonly action: string;
-  readonly subjectId: string;
-  /** The account, group or message that was affected. */
-  readonly subject: string;
-  readonly before: string;
-  readonly after: string;
-  /** How many times it happened, if one entry stands for several events. */
-  readonly count: number;
-};
-
-/** `open` is also the stored form of `local`. `SettingsStore` tells them apart. */
-export type SettingsRecord = ServiceSettings & { readonly registration: 'open' | 'invited' | 'closed' };
-
-const log = defineRecord<LogRecord>('entry of the audit log', {
-  time: number,
   by: oneOf('account', 'operator', 'nobody'),
   actorId: text,
+  /** A username. For an operator: the login name on the server's machine, which is not verified. */
   actor: text,
   address: text,
   action: text,
   subjectId: text,
+  /** The account, group or message that was affected. */
   subject: text,
   before: text,
   after: text,
+  /** How many times it happened, if one entry stands for several events. */
   count: number,
 });
 
+/** `open` is also the stored form of `local`. `SettingsStore` tells them apart. */
+export type SettingsRecord = ServiceSettings & { readonly registration: 'open' | 'invited' | 'closed' };
+
 export const serviceTables = {
-  staff: defineTable({
-    key: keyIn.service('r'),
-    record: defineRecord<StaffRecord>('staff', {
-      accountIds: listOf(text),
-      usernames: listOf(text),
-      roles: listOf(oneOf('owner', 'administrator')),
-    }),
-  }),
+  staff: defineTable({ key: keyIn.service('r'), record: staffRecord }),
   suspension: defineTable({
     key: keyIn.service<[accountId: string]>('u'),
     record: defineRecord<Suspension>('suspension', {
@@ -120,15 +106,7 @@ export const serviceTables = {
       createTime: number,
     }),
   }),
-  holds: defineTable({
-    key: keyIn.service('l'),
-    record: defineRecord<HoldsRecord>('legal holds', {
-      ids: listOf(text),
-      names: listOf(text),
-      times: listOf(number),
-      ending: listOf(flag),
-    }),
-  }),
+  holds: defineTable({ key: keyIn.service('l'), record: holdsRecord }),
   settings: defineTable({
     key: keyIn.service('p'),
     record: defineRecord<SettingsRecord>('settings', {
@@ -140,31 +118,9 @@ export const serviceTables = {
       secondFactorTime: since(2, number, 0),
     }),
   }),
-  serviceInvitation: defineTable({
-    key: keyIn.service<[id: string]>('v'),
-    record: defineRecord<ServiceInvitationRecord>('invitation to the service', {
-      creator: text,
-      createTime: number,
-      expireTime: number,
-      maxUses: number,
-      uses: number,
-      role: oneOf('owner', 'administrator', 'member', 'guest'),
-      first: flag,
-      groups: optionalSince(2, listOf(isAdmission)),
-    }),
-  }),
-  reset: defineTable({
-    key: keyIn.service<[accountId: string]>('w'),
-    record: defineRecord<ResetRecord>('reset of a password', {
-      secret: text,
-      username: text,
-      expireTime: number,
-    }),
-  }),
-  logHead: defineTable({
-    key: keyIn.service('h'),
-    record: defineRecord<LogHeadRecord>('end of the audit log', { last: number, lastTime: number }),
-  }),
+  serviceInvitation: defineTable({ key: keyIn.service<[id: string]>('v'), record: serviceInvitationRecord }),
+  reset: defineTable({ key: keyIn.service<[accountId: string]>('w'), record: resetRecord }),
+  logHead: defineTable({ key: keyIn.service('h'), record: logHeadRecord }),
   log: defineTable({
     key: keyIn.service<[number: number]>('a'),
     record: log,

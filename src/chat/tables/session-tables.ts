@@ -1,81 +1,63 @@
 import { botReaches, botScopes } from '../../model/bots.js';
-import type { BotReach, BotScope } from '../../model/bots.js';
 import { isoTime } from '../context/iso-time.js';
-import type { ClientKind, Time } from '../context/types.js';
 import { defineRecord, kinds, optionalSince, since } from './record.js';
+import type { RecordOf } from './record.js';
 import { keyIn } from './partitions.js';
 import { defineTable } from './table.js';
 
-const { text, number, flag, listOf, oneOf } = kinds;
+const { text, number, time, flag, listOf, oneOf } = kinds;
 
 /** The key has the session id. */
-export type SessionRecord = {
-  readonly deviceName: string;
-  readonly createTime: Time;
-  readonly expireTime: Time;
-  /** Copied from the account, so that a call needs to read only its session. */
-  readonly silenced: boolean;
-  readonly guest: boolean;
-  /** What uses the session; '': unknown. */
-  readonly client: ClientKind | '';
-  readonly browser: string;
-  readonly system: string;
-  /** IP address of the last use that was written. */
-  readonly address: string;
-  /** How `DevicesRecord` calls the device; '': unknown. */
-  readonly device: string;
-  /** The account was not used on this device before, and its owner has not confirmed it yet. */
-  readonly isNew: boolean;
-  /** The session is a bot's token, which permits this. Missing or '': it is a person's. */
-  readonly scope?: BotScope | '';
-  readonly reach?: BotReach;
-  /** Opened while the person's provider was down. Never renewed. */
-  readonly breakGlass?: boolean | undefined;
-  /** See BotToken. */
-  readonly urgentAlerts?: boolean | undefined;
-  /** See BotToken. */
-  readonly urgent?: boolean | undefined;
-  /** A person's token that can only manage the on-call setup. */
-  readonly onCallToken?: boolean | undefined;
-};
-
-/** The devices on which the account was used, as parallel lists (src/chat/auth/sessions/known-devices.ts). */
-export type DevicesRecord = {
-  /** Hashes. */
-  readonly devices: readonly string[];
-  /** Last logins. */
-  readonly times: readonly Time[];
-  /** When the account's devices were last told of a login by a program. */
-  readonly programTime: Time;
-};
-
-/** The origins of recent login attempts, as parallel lists (src/chat/auth/passwords/login-delays.ts). */
-export type LoginsRecord = {
-  readonly names: readonly string[];
-  readonly known: readonly boolean[];
-  readonly failures: readonly number[];
-  readonly times: readonly Time[];
-  readonly strangersDue: Time;
-};
-
-const session = defineRecord<SessionRecord>('session', {
+export type SessionRecord = RecordOf<typeof session>;
+const session = defineRecord('session', {
   deviceName: text,
-  createTime: number,
-  expireTime: number,
+  createTime: time,
+  expireTime: time,
+  /** Copied from the account, so that a call needs to read only its session. */
   silenced: since(2, flag, false),
   guest: since(2, flag, false),
+  /** What uses the session; '': unknown. */
   client: since(3, oneOf('', 'browser', 'command-line', 'terminal', 'program'), ''),
   browser: since(3, text, ''),
   system: since(3, text, ''),
+  /** IP address of the last use that was written. */
   address: since(3, text, ''),
+  /** How `DevicesRecord` calls the device; '': unknown. */
   device: since(3, text, ''),
+  /** The account was not used on this device before, and its owner has not confirmed it yet. */
   isNew: since(3, flag, false),
+  /** The session is a bot's token, which permits this. '': it is a person's. */
   scope: since(4, oneOf('', ...botScopes), ''),
+  /** Opened while the person's provider was down. Never renewed. */
   breakGlass: optionalSince(5, flag, false),
+  /** See BotToken. */
   urgentAlerts: optionalSince(6, flag, false),
   reach: optionalSince(7, oneOf(...botReaches), 'home'),
+  /** See BotToken. */
   urgent: optionalSince(8, flag, false),
+  /** A person's token that can only manage the on-call setup. */
   onCallToken: optionalSince(9, flag, false),
+});
+
+/** The devices on which the account was used, as parallel lists (src/chat/auth/sessions/known-devices.ts). */
+export type DevicesRecord = RecordOf<typeof devicesRecord>;
+const devicesRecord = defineRecord('devices', {
+  /** Hashes. */
+  devices: listOf(text),
+  /** Last logins. */
+  times: listOf(time),
+  /** When the account's devices were last told of a login by a program. */
+  programTime: time,
+});
+
+/** The origins of recent login attempts, as parallel lists (src/chat/auth/passwords/login-delays.ts). */
+export type LoginsRecord = RecordOf<typeof loginsRecord>;
+const loginsRecord = defineRecord('logins', {
+  names: listOf(text),
+  known: listOf(flag),
+  failures: listOf(number),
+  times: listOf(time),
+  strangersDue: time,
 });
 
 export const sessionTables = {
@@ -97,21 +79,13 @@ export const sessionTables = {
   }),
   devices: defineTable({
     key: keyIn.user('sd'),
-    record: defineRecord<DevicesRecord>('devices', {
-      ...{ devices: listOf(text), times: listOf(number), programTime: number },
-    }),
+    record: devicesRecord,
     changeEvent: 'devices',
     export: false,
   }),
   logins: defineTable({
     key: keyIn.user('l'),
-    record: defineRecord<LoginsRecord>('logins', {
-      names: listOf(text),
-      known: listOf(flag),
-      failures: listOf(number),
-      times: listOf(number),
-      strangersDue: number,
-    }),
+    record: loginsRecord,
     export: false,
   }),
 };

@@ -5,7 +5,7 @@ import { defineRecord, kinds } from './record.js';
 import { TableIndex } from './table-index.js';
 import { defineTable } from './table.js';
 
-const record = defineRecord<{ text: string }>('note', { text: kinds.text });
+const record = defineRecord('note', { text: kinds.text });
 const notes = defineTable({ key: keyIn.user<[seq: number]>('x'), record });
 const head = defineTable({ key: keyIn.user('xn'), record });
 const shared = defineTable({ key: keyIn.service<[name: string]>('x'), record });

@@ -1,9 +1,7 @@
 import { pageTables } from './alert-tables.js';
 import { urgentTables } from './urgent-tables.js';
-import type { GroupEvent, NotificationLevel, Section, Time } from '../context/types.js';
 import { accountTables } from './account-tables.js';
 import { isAttachedFile } from './attached-file.js';
-import type { AttachedFile } from './attached-file.js';
 import { blockTables } from './block-tables.js';
 import { botTables } from './bot-tables.js';
 import { changeTables } from './change-tables.js';
@@ -14,8 +12,9 @@ import type { UnreadMark } from './group-tables.js';
 import { keywordTables } from './keyword-tables.js';
 import { policyTables } from './policy-tables.js';
 import { preferenceTables } from './preference-tables.js';
-import type { Readable } from './readable-ranges.js';
+import { isRanges } from './readable-ranges.js';
 import { defineCompactRecord, defineRecord, kinds, optionalSince, since } from './record.js';
+import type { RecordOf } from './record.js';
 import { keyIn } from './partitions.js';
 import { scheduleTables } from './schedule-tables.js';
 import { serviceTables } from './service-tables.js';
@@ -25,112 +24,123 @@ import { isStoredContent } from './stored-content.js';
 import type { StoredContent } from './stored-content.js';
 import { defineTable } from './table.js';
 import { isStoredTeamMention, teamTables } from './team-tables.js';
-import type { StoredTeamMention } from './team-tables.js';
 import { threadTables } from './thread-tables.js';
 
-const { text, number, flag, maybe, listOf, oneOf } = kinds;
+const { text, number, time, flag, maybe, listOf, oneOf } = kinds;
 const optionalNumber = (value: unknown): value is number | undefined => value === undefined || number(value);
 
 /** A conversation that the user is in. */
-export type EntryRecord = {
-  readonly readSeq: number;
+export type EntryRecord = RecordOf<typeof entryRecord>;
+const entryRecord = defineCompactRecord('entry', {
+  readSeq: number,
   /** Number of messages from others up to `readSeq`. */
-  readonly readOthers: number;
+  readOthers: number,
   /** Number of messages from others after `readSeq` that the user has deleted for itself. */
-  readonly hiddenUnread: number;
+  hiddenUnread: number,
   /** '': the default. */
-  readonly notifications: NotificationLevel | '';
+  notifications: since(2, oneOf('', 'all', 'mentions', 'none'), ''),
   /** When the setting returns to the default; 0: never. */
-  readonly notificationsUntil: Time;
+  notificationsUntil: since(2, time, 0),
   /** Whether the user has marked the conversation as unread. */
-  readonly marked: UnreadMark;
+  marked: since(3, oneOf<UnreadMark>('', 'unread', 'ended'), ''),
   /** Number of messages that the user had sent at the time of the mark. */
-  readonly markedAt: number;
+  markedAt: since(3, number, 0),
   /** Where the conversation is in the user's list, and since when; 0: it was never moved. */
-  readonly section: Section;
-  readonly sectionTime: Time;
+  section: since(4, oneOf('main', 'pinned', 'archive'), 'main'),
+  sectionTime: since(4, time, 0),
   /** The first message that is marked as unread, or 0, and the number of such marks. Undefined before the first. */
-  readonly unreadFrom?: number | undefined;
-  readonly markVersion?: number | undefined;
+  unreadFrom: optionalSince(5, optionalNumber),
+  markVersion: optionalSince(5, optionalNumber),
   /** As in `GroupEntryRecord`. */
-  readonly answersRead: number;
-  readonly threadsChecked: number;
-  readonly threadsOpen: readonly number[];
-};
+  answersRead: since(6, number, 0),
+  threadsChecked: since(6, number, 0),
+  threadsOpen: since(6, listOf(number), []),
+});
 
 /** Marks a message that the user has deleted for itself. `own`: the user sent it. */
-export type HiddenRecord = { readonly own: boolean };
+export type HiddenRecord = RecordOf<typeof hiddenRecord>;
+const hiddenRecord = defineRecord('hidden mark', { own: flag });
 
 /** The members of a direct conversation, in the order of `directMembers`. */
-export type InfoRecord = {
-  readonly memberIds: readonly string[];
+export type InfoRecord = RecordOf<typeof infoRecord>;
+const infoRecord = defineRecord('conversation', {
+  memberIds: listOf(text),
   /** Empty for a deleted account. */
-  readonly memberNames: readonly string[];
-  readonly memberDeleted: readonly boolean[];
-};
+  memberNames: listOf(text),
+  memberDeleted: listOf(flag),
+});
 
 /** The head of a direct conversation. Every commit to the log checks its revision. */
-export type HeadRecord = {
+export type HeadRecord = RecordOf<typeof headRecord>;
+const headRecord = defineCompactRecord('head', {
   /** Sequence number of the last message; 0: none. */
-  readonly seq: number;
+  seq: number,
   /** createTime of the last message. */
-  readonly lastTime: Time;
-  readonly closed: boolean;
+  lastTime: time,
+  closed: flag,
   /** Number of messages sent by each member, in the order of the members. */
-  readonly counts: readonly number[];
+  counts: listOf(number),
   /** Number of the last entry in the change log; 0: none. */
-  readonly deletions: number;
+  deletions: number,
   /** Account ids of the members who block the other one or once did (src/chat/membership/direct-heads.ts). */
-  readonly blockers: readonly string[];
+  blockers: since(2, listOf(text), []),
   /** The messages that each of the `blockers` may read. */
-  readonly readable: readonly Readable[];
+  readable: since(2, listOf(isRanges), []),
   /** Forwarded operations with a lower epoch are not applied (src/chat/writer/forwarding/fence.ts). */
-  readonly epoch: number;
+  epoch: since(3, number, 0),
   /** Increases with each reply in a thread; 0: the conversation has never had one. */
-  readonly threadTurn: number;
-};
+  threadTurn: since(4, number, 0),
+});
 
 /** A message. */
-export type MessageRecord = {
+export type MessageRecord = RecordOf<typeof messageRecord>;
+const messageRecord = defineCompactRecord('message', {
   /** The sender's index among the members. In a group: the member's number. */
-  readonly sender: number;
+  sender: number,
   /** How many messages this sender had sent, including this one. In a group: 0. */
-  readonly ordinal: number;
-  readonly createTime: Time;
-  readonly clientMessageId: string;
+  ordinal: number,
+  createTime: time,
+  clientMessageId: text,
   /** null: the message was deleted for everyone. */
-  readonly text: string | null;
+  text: maybe(text),
   /**
    * Revision at which the message was appended. Only stored when an edit or a deletion rewrites the record;
    * null before that.
    */
-  readonly appended: number | null;
+  appended: maybe(number),
   /** In a group: numbers of the mentioned members; 0 stands for everybody. */
-  readonly mentions: readonly number[];
+  mentions: since(2, listOf(number), []),
   /** In a group: the kind of event that the message reports; '': a normal message. */
-  readonly event: GroupEvent['kind'] | '';
+  event: since(
+    2,
+    oneOf('', 'created', 'joined', 'left', 'added', 'removed', 'title', 'topic', 'settings', 'role'),
+    '',
+  ),
   /** Numbers of the members whom the event concerns. */
-  readonly subjects: readonly number[];
+  subjects: since(2, listOf(number), []),
   /** Number of the message that this one replies to; 0: none. */
-  readonly replyTo: number;
+  replyTo: since(3, number, 0),
   /** In a group: number of that message's author, who is notified as if mentioned; 0: nobody. */
-  readonly answered: number;
+  answered: since(3, number, 0),
   /** Username of the original author; '': the account was deleted; null: the message was not forwarded. */
-  readonly forwardedFrom: string | null;
+  forwardedFrom: since(3, maybe(text), null),
   /** When the text was last edited; 0: never. */
-  readonly editTime: Time;
-  readonly files: readonly AttachedFile[];
+  editTime: since(3, time, 0),
+  files: since(3, listOf(isAttachedFile), []),
   /** Number of the first message of the thread in which this one is an answer; 0: none. */
-  readonly thread: number;
+  thread: since(4, number, 0),
   /** The answer is shown in the conversation too. */
-  readonly alsoToGroup: boolean;
+  alsoToGroup: since(4, flag, false),
   /** Of the thread that this message begins; '': none. */
-  readonly title: string;
+  title: since(4, text, ''),
   /** Use `contentIn`: a poll or a call can also be stored as its text alone. */
-  readonly content?: StoredContent | undefined;
+  content: optionalSince(
+    5,
+    (value): value is StoredContent | undefined => value === undefined || isStoredContent(value),
+  ),
   /** The mentioned teams, if any. Their members are in `mentions`, too. */
-  readonly teams?: readonly StoredTeamMention[] | undefined;
-};
+  teams: optionalSince(6, listOf(isStoredTeamMention)),
+});
 
 export const tables = {
   ...accountTables,
@@ -153,83 +163,24 @@ export const tables = {
   ...policyTables,
   entry: defineTable({
     key: keyIn.user<[conversationId: string]>('c'),
-    record: defineCompactRecord<EntryRecord>('entry', {
-      readSeq: number,
-      readOthers: number,
-      hiddenUnread: number,
-      notifications: since(2, oneOf('', 'all', 'mentions', 'none'), ''),
-      notificationsUntil: since(2, number, 0),
-      marked: since(3, oneOf('', 'unread', 'ended'), ''),
-      markedAt: since(3, number, 0),
-      section: since(4, oneOf('main', 'pinned', 'archive'), 'main'),
-      sectionTime: since(4, number, 0),
-      unreadFrom: optionalSince(5, optionalNumber),
-      markVersion: optionalSince(5, optionalNumber),
-      answersRead: since(6, number, 0),
-      threadsChecked: since(6, number, 0),
-      threadsOpen: since(6, listOf(number), []),
-    }),
+    record: entryRecord,
     export: 'custom',
   }),
   hidden: defineTable({
     key: keyIn.user<[conversationId: string, seq: number]>('h'),
-    record: defineRecord<HiddenRecord>('hidden mark', { own: flag }),
+    record: hiddenRecord,
     backup: 'lasting',
     export: 'custom',
   }),
   info: defineTable({
     key: keyIn.conversation('i'),
-    record: defineRecord<InfoRecord>('conversation', {
-      memberIds: listOf(text),
-      memberNames: listOf(text),
-      memberDeleted: listOf(flag),
-    }),
+    record: infoRecord,
     backup: 'lasting',
   }),
-  head: defineTable({
-    key: keyIn.conversation('h'),
-    record: defineCompactRecord<HeadRecord>('head', {
-      seq: number,
-      lastTime: number,
-      closed: flag,
-      counts: listOf(number),
-      deletions: number,
-      blockers: since(2, listOf(text), []),
-      readable: since(2, listOf(listOf(number)), []),
-      epoch: since(3, number, 0),
-      threadTurn: since(4, number, 0),
-    }),
-  }),
+  head: defineTable({ key: keyIn.conversation('h'), record: headRecord }),
   message: defineTable({
     key: keyIn.conversation<[seq: number]>('m'),
-    record: defineCompactRecord<MessageRecord>('message', {
-      sender: number,
-      ordinal: number,
-      createTime: number,
-      clientMessageId: text,
-      text: maybe(text),
-      appended: maybe(number),
-      mentions: since(2, listOf(number), []),
-      event: since(
-        2,
-        oneOf('', 'created', 'joined', 'left', 'added', 'removed', 'title', 'topic', 'settings', 'role'),
-        '',
-      ),
-      subjects: since(2, listOf(number), []),
-      replyTo: since(3, number, 0),
-      answered: since(3, number, 0),
-      forwardedFrom: since(3, maybe(text), null),
-      editTime: since(3, number, 0),
-      files: since(3, listOf(isAttachedFile), []),
-      thread: since(4, number, 0),
-      alsoToGroup: since(4, flag, false),
-      title: since(4, text, ''),
-      content: optionalSince(
-        5,
-        (value): value is StoredContent | undefined => value === undefined || isStoredContent(value),
-      ),
-      teams: optionalSince(6, listOf(isStoredTeamMention)),
-    }),
+    record: messageRecord,
     backup: 'lasting',
   }),
 };

@@ -1,5 +1,6 @@
 import { keyIn } from './partitions.js';
 import { defineRecord, kinds } from './record.js';
+import type { RecordOf } from './record.js';
 import { defineTable } from './table.js';
 
 const { text, number, listOf } = kinds;
@@ -8,7 +9,8 @@ const { text, number, listOf } = kinds;
 export type StoredTeamMember = readonly [accountId: string, username: string, source: string];
 
 /** The members are a bounded list, because one commit could not replace a row for each. */
-export type TeamRecord = { readonly name: string; readonly members: readonly StoredTeamMember[] };
+export type TeamRecord = RecordOf<typeof teamRecord>;
+const teamRecord = defineRecord('team', { name: text, members: listOf(isMember) });
 
 /** A `TeamMention` in a message's record, with the numbers of the group's members. */
 export type StoredTeamMention = readonly [name: string, numbers: readonly number[], skippedCount: number];
@@ -28,8 +30,5 @@ function isMember(value: unknown): value is StoredTeamMember {
 }
 
 export const teamTables = {
-  team: defineTable({
-    key: keyIn.service<[name: string]>('tm'),
-    record: defineRecord<TeamRecord>('team', { name: text, members: listOf(isMember) }),
-  }),
+  team: defineTable({ key: keyIn.service<[name: string]>('tm'), record: teamRecord }),
 };

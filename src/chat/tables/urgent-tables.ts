@@ -1,16 +1,16 @@
 import type { AttemptLabel } from '../../model/content/urgent-timeline.js';
 import { urgentLimits } from '../../model/content/urgent.js';
 import { isPolicyStep } from './policy-tables.js';
-import type { PolicyStep } from './policy-tables.js';
 import type { Time } from '../context/types.js';
 import { keyIn } from './partitions.js';
 import { defineRecord, kinds, optionalSince } from './record.js';
+import type { RecordOf } from './record.js';
 import { fieldsOf } from './stored-content.js';
 import { defineTable } from './table.js';
 import { timelineEntry } from './timeline-records.js';
 import type { TimelinePosition } from './timeline-records.js';
 
-const { text, number, flag, listOf, oneOf } = kinds;
+const { text, number, time, flag, listOf, oneOf } = kinds;
 
 /** The two steps that follow a policy's last one if that reaches nobody: a page to the channel's owners, and a notice. */
 export const ownersStep = urgentLimits.maxSteps + 1;
@@ -45,36 +45,37 @@ export type Rounds = {
 };
 
 /** Exists exactly while its urgent message is open. People are given by their numbers. */
-export type EscalationRecord = {
+export type EscalationRecord = RecordOf<typeof escalationRecord>;
+const escalationRecord = defineRecord('escalation', {
   /** Each opening of a message, and each round, has a later one. */
-  readonly startTime: Time;
+  startTime: time,
   /** The group's steps at the time of the send. */
-  readonly steps: readonly PolicyStep[];
-  readonly stepsBegun: number;
-  readonly repeatSeconds: number;
-  readonly repeatsLeft: number;
+  steps: listOf(isPolicyStep),
+  stepsBegun: number,
+  repeatSeconds: number,
+  repeatsLeft: number,
   /** When the next repeat is due, or else the expiry. */
-  readonly repeatTime: Time;
-  readonly lastAttempt: number;
+  repeatTime: time,
+  lastAttempt: number,
   /** Attempts that have begun and are not finished. */
-  readonly begun: readonly StoredAttempt[];
+  begun: listOf(isAttempt),
   /** Those whom the send has addressed, until they acknowledge. */
-  readonly addressed: readonly number[];
+  addressed: listOf(number),
   /** Those whom steps have added, until they acknowledge. */
-  readonly added: readonly number[];
-  readonly acknowledged: readonly number[];
+  added: listOf(number),
+  acknowledged: listOf(number),
   /** Milliseconds by which the remaining steps come earlier. This and the next two are set together. */
-  readonly shift?: number | undefined;
-  readonly reach?: Reach | undefined;
+  shift: optionalSince(2, number),
+  reach: optionalSince(2, oneOf('none', 'app', 'delivered')),
   /** The last one that has begun. */
-  readonly fallback?: 'none' | 'owners' | 'notice' | undefined;
+  fallback: optionalSince(2, oneOf('none', 'owners', 'notice')),
   /** When the owners are paged because no step is left; 0: never. This and the next one need the three above. */
-  readonly ownersTime?: Time | undefined;
+  ownersTime: optionalSince(3, time),
   /** People who were on call when the message was passed on, so their shift doesn't page them. */
-  readonly excused?: readonly number[] | undefined;
+  excused: optionalSince(3, listOf(number)),
   /** Needs the five above. */
-  readonly rounds?: Rounds | undefined;
-};
+  rounds: optionalSince(4, isRounds),
+});
 
 export function ownersTimeOf({ ownersTime = 0, fallback }: EscalationRecord): Time {
   return ownersTime > 0 && fallback === 'none' ? ownersTime : Infinity;
@@ -164,34 +165,11 @@ function isRounds(value: unknown): value is Rounds {
 }
 
 export const urgentTables = {
-  escalation: defineTable({
-    key: keyIn.conversation<[seq: number]>('ue'),
-    record: defineRecord<EscalationRecord>('escalation', {
-      startTime: number,
-      steps: listOf(isPolicyStep),
-      stepsBegun: number,
-      repeatSeconds: number,
-      repeatsLeft: number,
-      repeatTime: number,
-      lastAttempt: number,
-      begun: listOf(isAttempt),
-      addressed: listOf(number),
-      added: listOf(number),
-      acknowledged: listOf(number),
-      shift: optionalSince(2, number),
-      reach: optionalSince(2, oneOf('none', 'app', 'delivered')),
-      fallback: optionalSince(2, oneOf('none', 'owners', 'notice')),
-      ownersTime: optionalSince(3, number),
-      excused: optionalSince(3, listOf(number)),
-      rounds: optionalSince(4, isRounds),
-    }),
-  }),
+  escalation: defineTable({ key: keyIn.conversation<[seq: number]>('ue'), record: escalationRecord }),
   /** Those whom the send or one step has newly addressed. `step`: from 1; 0: the send. */
   urgentRecipients: defineTable({
     key: keyIn.conversation<[seq: number, step: number]>('ur'),
-    record: defineRecord<{ readonly numbers: readonly number[] }>('list of recipients', {
-      numbers: listOf(number),
-    }),
+    record: defineRecord('list of recipients', { numbers: listOf(number) }),
   }),
   timelineEntry: defineTable({
     key: keyIn.conversation<[seq: number, ...position: TimelinePosition]>('ut'),
@@ -200,27 +178,22 @@ export const urgentTables = {
   /** `number`: the person's number in the conversation. */
   acknowledgement: defineTable({
     key: keyIn.conversation<[seq: number, number: number]>('ua'),
-    record: defineRecord<{ readonly time: Time }>('acknowledgement', { time: number }),
+    record: defineRecord('acknowledgement', { time }),
   }),
   /** The bot that sent the message has resolved it, and the people who were paged haven't been told yet. */
   recovery: defineTable({
     key: keyIn.conversation<[seq: number]>('uv'),
-    record: defineRecord<object>('untold recovery', {}),
+    record: defineRecord('untold recovery', {}),
   }),
   /** The recent urgent sends, each with a name by which its repetition is recognised. */
   urgentRate: defineTable({
     key: keyIn.user('ug'),
-    record: defineRecord<{ readonly names: readonly string[]; readonly times: readonly Time[] }>(
-      'rate of urgent messages',
-      { names: listOf(text), times: listOf(number) },
-    ),
+    record: defineRecord('rate of urgent messages', { names: listOf(text), times: listOf(time) }),
     export: false,
   }),
   /** The conversation may have escalations, reopenings or untold recoveries. `idleSince`: when it was seen without any, or 0. */
   escalationPointer: defineTable({
     key: keyIn.service<[id: string]>('ug'),
-    record: defineRecord<{ readonly idleSince: Time }>('pointer to escalations', {
-      idleSince: number,
-    }),
+    record: defineRecord('pointer to escalations', { idleSince: time }),
   }),
 };

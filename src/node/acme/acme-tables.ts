@@ -45,7 +45,7 @@ export const noOrder: OrderRecord = {
 export const acmeTables = {
   account: defineTable({
     key: keyIn.acme<[directory: string]>('a'),
-    record: defineRecord<{ readonly key: string }>('ACME account', { key: text }),
+    record: defineRecord('ACME account', { key: text }),
   }),
   certificate: defineTable({
     key: keyIn.acme<[name: string]>('c'),

@@ -1,36 +1,40 @@
 import { keyIn } from '../../chat/tables/partitions.js';
 import { defineRecord, kinds, optionalSince, since } from '../../chat/tables/record.js';
+import type { RecordOf } from '../../chat/tables/record.js';
 import { defineTable } from '../../chat/tables/table.js';
 import type { BackupSchedule, Time } from '../../model/types.js';
 import { targetName } from '../../config/backup-config.js';
 import type { BackupConfig } from '../../config/backup-config.js';
 import { hour } from '../../platform/time/durations.js';
 
+const { text, number, time } = kinds;
+
 /** What the nodes share about scheduled backups. '' and 0 stand for none. */
-export type ScheduleRecord = {
+export type ScheduleRecord = RecordOf<typeof scheduleRecord>;
+const scheduleRecord = defineRecord('backup schedule', {
   /** The node that takes a backup now. It rewrites the record to show that it is alive. */
-  readonly holder: string;
+  holder: text,
   /** The last good backup. `time`: of its data. `destination`: a digest of its target and recipients. */
-  readonly snapshot: string;
-  readonly node: string;
-  readonly time: Time;
-  readonly endTime: Time;
-  readonly destination: string;
+  snapshot: text,
+  node: text,
+  time,
+  endTime: time,
+  destination: text,
   /** Since the last run without an error. */
-  readonly failures: number;
+  failures: number,
   /** The last failure. A later success keeps it. */
-  readonly error: string;
-  readonly errorNode: string;
-  readonly errorTime: Time;
+  error: text,
+  errorNode: text,
+  errorTime: time,
   /** The first of the `failures`. Records of version 1 lack it. */
-  readonly failingSince: Time;
+  failingSince: since(2, time, 0),
   /** The last attempt found no room, or left out lost data. */
-  readonly problem: '' | 'skipped' | 'incomplete';
+  problem: since(2, kinds.oneOf('', 'skipped', 'incomplete'), ''),
   /** Of the last backup that left out nothing. */
-  readonly verifiedTime: Time;
+  verifiedTime: since(2, time, 0),
   /** Where the last good backup went. 'fallen-back': to the data's disk, unlike earlier ones. '' or missing: unknown. Needs schema 9. */
-  readonly disk?: '' | 'other' | 'data' | 'fallen-back' | undefined;
-};
+  disk: optionalSince(3, kinds.oneOf('', 'other', 'data', 'fallen-back'), ''),
+});
 
 /** The `destination` of daily snapshots, although each node has its own folder and key. */
 export const localDestination = 'local';
@@ -50,28 +54,8 @@ export const emptyRecord: ScheduleRecord = {
   ...{ holder: '', failures: 0, error: '', errorNode: '', errorTime: 0, failingSince: 0, problem: '' },
 };
 
-const { text, number } = kinds;
-
 /** Among the rows that describe the store itself, so a restored service begins with a backup of its own. */
-export const scheduleTable = defineTable({
-  key: keyIn.store('backup-schedule'),
-  record: defineRecord<ScheduleRecord>('backup schedule', {
-    holder: text,
-    snapshot: text,
-    node: text,
-    time: number,
-    endTime: number,
-    destination: text,
-    failures: number,
-    error: text,
-    errorNode: text,
-    errorTime: number,
-    failingSince: since(2, number, 0),
-    problem: since(2, kinds.oneOf('', 'skipped', 'incomplete'), ''),
-    verifiedTime: since(2, number, 0),
-    disk: optionalSince(3, kinds.oneOf('', 'other', 'data', 'fallen-back'), ''),
-  }),
-});
+export const scheduleTable = defineTable({ key: keyIn.store('backup-schedule'), record: scheduleRecord });
 
 /** The first scheduled time after the last good backup. It is in the past if a backup was missed. */
 export function nextBackupTime(config: BackupConfig, record: ScheduleRecord, now: Time): Time {

@@ -98,7 +98,7 @@ export class SessionOpening {
       const [device] = await Promise.all([this.arrive(tx, owner, sessions.length === 0), owner.also?.(tx)]);
       for (const old of surplus) tx.delete(old);
       const record = { deviceName, createTime, expireTime, breakGlass, ...standing, ...device };
-      tx.put(tables.session.at(accountId, session.sessionId), record);
+      tx.put(tables.session.at(accountId, session.sessionId), { ...record, scope: '' });
       tx.useReserve();
       const { device: remembered, recoveryCodes } = step;
       const account = accountView(current.record, createTime);
@@ -142,6 +142,7 @@ export class SessionOpening {
         silenced: account.record.silenced,
         guest: account.record.role === 'guest',
         client: 'program',
+        scope: '',
         onCallToken: true,
       } as const;
       const surplus = this.surplus(sessions);

@@ -1,20 +1,22 @@
 import type { Time } from '../../../chat/context/types.js';
 import { keyIn } from '../../../chat/tables/partitions.js';
 import { defineRecord, kinds } from '../../../chat/tables/record.js';
+import type { RecordOf } from '../../../chat/tables/record.js';
 import { defineTable } from '../../../chat/tables/table.js';
 
-const { text, number, flag, listOf } = kinds;
+const { text, time, flag, listOf } = kinds;
 
 /** The reset links that were emailed for one account. A new one leaves the others valid, because anybody can ask for it. */
-export type EmailedLinksRecord = {
+export type EmailedLinksRecord = RecordOf<typeof emailedLinksRecord>;
+const emailedLinksRecord = defineRecord('emailed reset links', {
   /** A hash of everything whose change ends the links. */
-  readonly binding: string;
+  binding: text,
   /** Hashes of the codes, and when each expires. */
-  readonly secrets: readonly string[];
-  readonly expireTimes: readonly Time[];
+  secrets: listOf(text),
+  expireTimes: listOf(time),
   /** The state of the account's rate limit. */
-  readonly due: Time;
-};
+  due: time,
+});
 
 /** For a link: the typed username or address, and the client's address. For a notice: the account's id and username. */
 export type PendingEmail = [kind: 'link' | 'notice', subject: string, detail: string];
@@ -23,23 +25,18 @@ export const passwordResetTables = {
   /** Missing: enabled. */
   setting: defineTable({
     key: keyIn.service('wes'),
-    record: defineRecord<{ readonly enabled: boolean }>('password reset setting', { enabled: flag }),
+    record: defineRecord('password reset setting', { enabled: flag }),
   }),
   emailedLinks: defineTable({
     key: keyIn.service<[accountId: string]>('we'),
-    record: defineRecord<EmailedLinksRecord>('emailed reset links', {
-      binding: text,
-      secrets: listOf(text),
-      expireTimes: listOf(number),
-      due: number,
-    }),
+    record: emailedLinksRecord,
     // A restore must not bring back a link that was used.
     backup: false,
   }),
   /** An email to send from this time on. */
   pendingEmail: defineTable({
     key: keyIn.service<[time: Time, ticket: string, ...PendingEmail]>('wep'),
-    record: defineRecord<object>('pending reset email', {}),
+    record: defineRecord('pending reset email', {}),
     backup: false,
   }),
 };

@@ -1,114 +1,110 @@
 import { isoTime } from '../../../chat/context/iso-time.js';
-import type { ServiceRole, Time } from '../../../chat/context/types.js';
 import { keyIn } from '../../../chat/tables/partitions.js';
 import { defineRecord, kinds, optionalSince, since } from '../../../chat/tables/record.js';
+import type { RecordOf } from '../../../chat/tables/record.js';
 import { defineTable } from '../../../chat/tables/table.js';
 
-const { text, number, flag, bytes, maybe, listOf, oneOf } = kinds;
+const { text, time, flag, bytes, maybe, listOf, oneOf } = kinds;
 
 /** An account that belongs to a person at a provider. */
-export type LinkRecord = {
+export type LinkRecord = RecordOf<typeof linkRecord>;
+const linkRecord = defineRecord('link to a provider', {
   /** The configuration's id of the provider. */
-  readonly provider: string;
-  readonly issuer: string;
-  readonly subject: string;
+  provider: text,
+  issuer: text,
+  subject: text,
   /** What the provider calls the person, such as an e-mail address. Only shown to that person. */
-  readonly label: string;
-  readonly createTime: Time;
+  label: text,
+  createTime: time,
   /** Username of an account that is created for the person; '': the account was there before. */
-  readonly username: string;
+  username: text,
   /** Whether the person's groups last permitted the sign-in. */
-  readonly admitted: boolean;
-};
+  admitted: flag,
+});
 
 /** A sign-in through a provider that is going on. The key has the hash of the beginner's ticket. */
-export type FlowRecord = {
-  readonly provider: string;
+export type FlowRecord = RecordOf<typeof flowRecord>;
+const flowRecord = defineRecord('sign-in that is going on', {
+  provider: text,
   /** 'page': ends in the browser that began it. 'program': a browser proves it for another program. */
-  readonly kind: 'page' | 'program';
+  kind: oneOf('page', 'program'),
   /**
    * 'begun': nobody was sent to the provider yet. 'away': somebody is there. 'back': the answer is being checked.
    * 'proven': the provider has named the person. 'failed': the reason is in `failure`.
    */
-  readonly stage: 'begun' | 'away' | 'back' | 'proven' | 'failed';
+  stage: oneOf('begun', 'away', 'back', 'proven', 'failed'),
   /** The account that wants to add the provider; '': a sign-in. */
-  readonly accountId: string;
-  readonly deviceName: string;
+  accountId: text,
+  deviceName: text,
   /** IP address of the beginner. */
-  readonly address: string;
+  address: text,
   /** The code that a person types in the browser, for a program. */
-  readonly typed: string;
+  typed: text,
   /** Origin of the address to which the provider sends the browser back. */
-  readonly origin: string;
+  origin: text,
   /** Hashes: of the request's `state`, of the browser's cookie, of the code that the browser gets at the end. */
-  readonly state: string;
-  readonly browser: string;
-  readonly code: string;
-  readonly nonce: string;
-  readonly verifier: string;
-  readonly expireTime: Time;
-  readonly failure: string;
-  readonly issuer: string;
-  readonly subject: string;
-  readonly label: string;
-  readonly displayName: string;
+  state: text,
+  browser: text,
+  code: text,
+  nonce: text,
+  verifier: text,
+  expireTime: time,
+  failure: text,
+  issuer: text,
+  subject: text,
+  label: text,
+  displayName: text,
   /** Usernames that the person may want. */
-  readonly names: readonly string[];
+  names: listOf(text),
   /** null: unknown. */
-  readonly groups: readonly string[] | null;
+  groups: maybe(listOf(text)),
   /** The provider's session, and the sealed refresh token; empty: none. */
-  readonly sid: string;
-  readonly refreshToken: Uint8Array;
+  sid: text,
+  refreshToken: bytes,
   /** 0: unknown. */
-  readonly refreshExpireTime: Time;
+  refreshExpireTime: since(2, time, 0),
   /** An email address that the provider has verified. */
-  readonly verifiedAddress?: string | undefined;
+  verifiedAddress: optionalSince(3, text, ''),
   /** See `ExternalPerson`. */
-  readonly objectId?: string | undefined;
-};
+  objectId: optionalSince(3, text, ''),
+});
 
 /** A session that was opened through a provider. */
-export type ProviderSessionRecord = {
-  readonly provider: string;
-  readonly issuer: string;
-  readonly subject: string;
-  readonly sid: string;
+export type ProviderSessionRecord = RecordOf<typeof providerSessionRecord>;
+const providerSessionRecord = defineRecord('session through a provider', {
+  provider: text,
+  issuer: text,
+  subject: text,
+  sid: text,
   /** Sealed; empty: none. */
-  readonly refreshToken: Uint8Array;
+  refreshToken: bytes,
   /** 0: unknown. */
-  readonly refreshExpireTime: Time;
-};
+  refreshExpireTime: since(2, time, 0),
+});
 
 /** What a person has in the service only because of its groups at a provider. */
-export type GrantRecord = {
+export type GrantRecord = RecordOf<typeof grantRecord>;
+const grantRecord = defineRecord('grant of a provider', {
   /** The role that the person was given; '': none. */
-  readonly role: '' | 'owner' | 'administrator';
+  role: oneOf('', 'owner', 'administrator'),
   /** The role that the person had before. */
-  readonly before: '' | ServiceRole;
+  before: oneOf('', 'owner', 'administrator', 'member', 'guest'),
   /** Groups that the person was added to. */
-  readonly groupIds: readonly string[];
+  groupIds: listOf(text),
   /** Groups that the person is being added to. */
-  readonly pending: readonly string[];
-};
+  pending: listOf(text),
+});
 
 export const signInTables = {
   /** The account of a person at a provider. */
   person: defineTable({
     key: keyIn.signIn<[hash: string]>('p'),
-    record: defineRecord<{ readonly accountId: string }>('person at a provider', { accountId: text }),
+    record: defineRecord('person at a provider', { accountId: text }),
   }),
   /** The same, by account. */
   link: defineTable({
     key: keyIn.signIn<[accountId: string, hash: string]>('l'),
-    record: defineRecord<LinkRecord>('link to a provider', {
-      provider: text,
-      issuer: text,
-      subject: text,
-      label: text,
-      createTime: number,
-      username: text,
-      admitted: flag,
-    }),
+    record: linkRecord,
     accountExport: {
       position: 80,
       lines: ({ record: { provider, issuer, label, createTime } }) => [
@@ -116,76 +112,31 @@ export const signInTables = {
       ],
     },
   }),
-  flow: defineTable({
-    key: keyIn.signIn<[id: string]>('f'),
-    record: defineRecord<FlowRecord>('sign-in that is going on', {
-      provider: text,
-      kind: oneOf('page', 'program'),
-      stage: oneOf('begun', 'away', 'back', 'proven', 'failed'),
-      accountId: text,
-      deviceName: text,
-      address: text,
-      typed: text,
-      origin: text,
-      state: text,
-      browser: text,
-      code: text,
-      nonce: text,
-      verifier: text,
-      expireTime: number,
-      failure: text,
-      issuer: text,
-      subject: text,
-      label: text,
-      displayName: text,
-      names: listOf(text),
-      groups: maybe(listOf(text)),
-      sid: text,
-      refreshToken: bytes,
-      refreshExpireTime: since(2, number, 0),
-      verifiedAddress: optionalSince(3, text, ''),
-      objectId: optionalSince(3, text, ''),
-    }),
-  }),
+  flow: defineTable({ key: keyIn.signIn<[id: string]>('f'), record: flowRecord }),
   /** The sign-in that a code typed by a person belongs to. */
   typedCode: defineTable({
     key: keyIn.signIn<[code: string]>('c'),
-    record: defineRecord<{ readonly flowId: string }>('code of a sign-in', { flowId: text }),
+    record: defineRecord('code of a sign-in', { flowId: text }),
   }),
   session: defineTable({
     key: keyIn.signIn<[accountId: string, sessionId: string]>('s'),
-    record: defineRecord<ProviderSessionRecord>('session through a provider', {
-      provider: text,
-      issuer: text,
-      subject: text,
-      sid: text,
-      refreshToken: bytes,
-      refreshExpireTime: since(2, number, 0),
-    }),
+    record: providerSessionRecord,
   }),
   /** A session here, by the provider's own session. The key has everything. */
   sid: defineTable({
     key: keyIn.signIn<[hash: string, accountId: string, sessionId: string]>('d'),
-    record: defineRecord<{ readonly createTime: Time }>('session of a provider', { createTime: number }),
+    record: defineRecord('session of a provider', { createTime: time }),
   }),
   /** A message of a provider that was carried out. */
   notice: defineTable({
     key: keyIn.signIn<[hash: string]>('n'),
-    record: defineRecord<{ readonly expireTime: Time }>('message of a provider', { expireTime: number }),
+    record: defineRecord('message of a provider', { expireTime: time }),
   }),
   /** What a person has through its groups at a provider (identities/group-sync.ts). */
-  given: defineTable({
-    key: keyIn.service<[accountId: string, source: string]>('g'),
-    record: defineRecord<GrantRecord>('grant of a provider', {
-      role: oneOf('', 'owner', 'administrator'),
-      before: oneOf('', 'owner', 'administrator', 'member', 'guest'),
-      groupIds: listOf(text),
-      pending: listOf(text),
-    }),
-  }),
+  given: defineTable({ key: keyIn.service<[accountId: string, source: string]>('g'), record: grantRecord }),
   /** Seals what others have entrusted to the service (oidc/token-cipher.ts). */
   sealSecret: defineTable({
     key: keyIn.store('seal'),
-    record: defineRecord<{ readonly secret: Uint8Array }>('secret of seals', { secret: bytes }),
+    record: defineRecord('secret of seals', { secret: bytes }),
   }),
 };

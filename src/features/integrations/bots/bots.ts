@@ -11,6 +11,7 @@ import { requireMember, assertNotSilenced } from '../../../chat/people/restricti
 import { foldUsername } from '../../../chat/people/username.js';
 import { readRows } from '../../../chat/store-access/read-rows.js';
 import { deleteRows, transact, tryTransact } from '../../../chat/store-access/transaction.js';
+import type { BotRecord } from '../../../chat/tables/bot-tables.js';
 import type { RefOf } from '../../../chat/tables/table.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { Bot, BotChange, Hook, HookSettings, NewBotToken } from '../../../model/bots.js';
@@ -234,7 +235,7 @@ export class Bots {
   /** A bot may have got a token, a hook or another group while it was being removed. */
   private async clearLeftovers(
     groupId: string,
-    bot: Pick<Bot, 'accountId' | 'username' | 'available'>,
+    bot: Pick<BotRecord, 'accountId' | 'username' | 'available'>,
   ): Promise<void> {
     const { context, sessions, sharing } = this.parts;
     const { accountId } = bot;

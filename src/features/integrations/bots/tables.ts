@@ -1,12 +1,13 @@
 import type { Time } from '../../../chat/context/types.js';
 import { keyIn } from '../../../chat/tables/partitions.js';
 import { defineRecord, kinds } from '../../../chat/tables/record.js';
+import type { RecordOf } from '../../../chat/tables/record.js';
 import { defineTable } from '../../../chat/tables/table.js';
 import type { RowOf } from '../../../chat/tables/table.js';
 import { hookEvents } from '../../../model/bots.js';
 import type { HookSettings } from '../../../model/bots.js';
 
-const { text, number, flag, bytes, listOf, oneOf } = kinds;
+const { text, number, time, flag, bytes, listOf, oneOf } = kinds;
 
 /** An address for events, and how far they were sent. */
 export type HookRecord = HookSettings & {
@@ -34,9 +35,10 @@ export type HookRecord = HookSettings & {
 export type HookRow = RowOf<typeof botTables.hook>;
 
 /** Who has made the bot, the token or the hook with this id and time. */
-export type BotMakerRecord = { readonly id: string; readonly createTime: Time; readonly makerId: string };
+export type BotMakerRecord = RecordOf<typeof botMakerRecord>;
+const botMakerRecord = defineRecord('maker of a bot', { id: text, createTime: time, makerId: text });
 
-const lastUse = defineRecord<{ readonly time: Time }>('last use of a bot', { time: number });
+const lastUse = defineRecord('last use of a bot', { time });
 
 export const botTables = {
   hook: defineTable({
@@ -50,11 +52,7 @@ export const botTables = {
   }),
   maker: defineTable({
     key: keyIn.user<[id: string, createTime: string]>('bmk'),
-    record: defineRecord<BotMakerRecord>('maker of a bot', {
-      id: text,
-      createTime: number,
-      makerId: text,
-    }),
+    record: botMakerRecord,
     export: 'custom',
   }),
   lastUse: defineTable({ key: keyIn.user('bus'), record: lastUse, export: 'custom' }),

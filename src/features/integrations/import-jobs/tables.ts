@@ -63,9 +63,7 @@ export const importJobTables = {
   /** The job's choices and its report, as compressed JSON in pieces. Written together with the job. */
   jobDocument: defineTable({
     key: keyIn.service<[name: DocumentName, piece: number]>('ijd'),
-    record: defineRecord<{ readonly bytes: Uint8Array }>('piece of an import document', {
-      bytes: kinds.bytes,
-    }),
+    record: defineRecord('piece of an import document', { bytes: kinds.bytes }),
     backup: false,
   }),
 };

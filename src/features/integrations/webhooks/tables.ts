@@ -1,38 +1,12 @@
 import { z } from 'zod';
-import type { Time } from '../../../chat/context/types.js';
 import { keyIn } from '../../../chat/tables/partitions.js';
 import { defineRecord, kinds } from '../../../chat/tables/record.js';
+import type { RecordOf } from '../../../chat/tables/record.js';
 import { defineTable } from '../../../chat/tables/table.js';
 import { alertSeverities, ruleActions, ruleHours } from '../../../model/content/integrations.js';
 import type { AlertFields, AlertRules, JsonFields } from '../../../model/content/integrations.js';
 
-const { text, number, flag } = kinds;
-
-/** What a token has besides its session. A token without this row has no rules. */
-export type IntegrationRecord = {
-  /** It was created as an integration, so alerts of any severity page. */
-  readonly pagesAll: boolean;
-  /** The ID of its first token. Keys belong to it, so that open alerts outlast a new URL. */
-  readonly keyScope: string;
-  readonly rules: AlertRules;
-  readonly jsonFields: JsonFields;
-};
-
-/** A request that a token has received. `alerts` is deleted once the message `seq` is (G8). */
-export type RequestRecord = {
-  readonly time: Time;
-  /** In the slot 'sns', a hash of the topic. */
-  readonly format: string;
-  /** Why it was refused, or in the slot 'sns', the confirmation link. */
-  readonly note: string;
-  readonly seq: number;
-  readonly alerts: readonly AlertFields[];
-  /** As `isMinor` of an `IncomingPost`. */
-  readonly isMinor: boolean;
-};
-
-/** The latest request of each kind has a slot, and recent alerts share the numbered ones. */
-export type RequestSlot = 'accepted' | 'refused' | 'sns' | 'example' | `${number}`;
+const { text, number, time, flag } = kinds;
 
 const label = z.object({ name: z.string(), value: z.string() });
 const rules = z.object({
@@ -69,27 +43,43 @@ function kindOf<T>(schema: z.ZodType<T>): (value: unknown) => value is T {
   return (value): value is T => schema.safeParse(value).success;
 }
 
+/** What a token has besides its session. A token without this row has no rules. */
+export type IntegrationRecord = RecordOf<typeof integrationRecord>;
+const integrationRecord = defineRecord('integration', {
+  /** It was created as an integration, so alerts of any severity page. */
+  pagesAll: flag,
+  /** The ID of its first token. Keys belong to it, so that open alerts outlast a new URL. */
+  keyScope: text,
+  rules: kindOf<AlertRules>(rules),
+  jsonFields: kindOf<JsonFields>(jsonFields),
+});
+
+/** A request that a token has received. `alerts` is deleted once the message `seq` is (G8). */
+export type RequestRecord = RecordOf<typeof requestRecord>;
+const requestRecord = defineRecord('request to an integration', {
+  time,
+  /** In the slot 'sns', a hash of the topic. */
+  format: text,
+  /** Why it was refused, or in the slot 'sns', the confirmation link. */
+  note: text,
+  seq: number,
+  alerts: kindOf<readonly AlertFields[]>(alerts),
+  /** As `isMinor` of an `IncomingPost`. */
+  isMinor: flag,
+});
+
+/** The latest request of each kind has a slot, and recent alerts share the numbered ones. */
+export type RequestSlot = 'accepted' | 'refused' | 'sns' | 'example' | `${number}`;
+
 export const integrationTables = {
   integration: defineTable({
     key: keyIn.user<[tokenId: string]>('in'),
-    record: defineRecord<IntegrationRecord>('integration', {
-      pagesAll: flag,
-      keyScope: text,
-      rules: kindOf<AlertRules>(rules),
-      jsonFields: kindOf<JsonFields>(jsonFields),
-    }),
+    record: integrationRecord,
     export: 'custom',
   }),
   request: defineTable({
     key: keyIn.user<[keyScope: string, slot: RequestSlot]>('inr'),
-    record: defineRecord<RequestRecord>('request to an integration', {
-      time: number,
-      format: text,
-      note: text,
-      seq: number,
-      alerts: kindOf<readonly AlertFields[]>(alerts),
-      isMinor: flag,
-    }),
+    record: requestRecord,
     backup: false,
   }),
 };

@@ -1,24 +1,26 @@
-import type { Time } from '../../../chat/context/types.js';
 import { keyIn } from '../../../chat/tables/partitions.js';
 import { defineRecord, kinds } from '../../../chat/tables/record.js';
+import type { RecordOf } from '../../../chat/tables/record.js';
 import { defineTable } from '../../../chat/tables/table.js';
 import { draftEvent } from './encode-draft.js';
 
-type DraftRecord = { readonly text: string; readonly version: number; readonly saveTime: Time };
+const { text, number, time } = kinds;
 
-type HeadRecord = {
+type DraftRecord = RecordOf<typeof draftRecord>;
+const draftRecord = defineRecord('draft', { text, version: number, saveTime: time });
+
+type HeadRecord = RecordOf<typeof headRecord>;
+const headRecord = defineRecord('count of drafts', {
   /** Number of the last change. It is also the version of the draft that was changed. */
-  readonly lastVersion: number;
+  lastVersion: number,
   /** The conversation whose draft was removed by the last change; '': a draft was written. */
-  readonly removed: string;
-};
-
-const { text, number } = kinds;
+  removed: text,
+});
 
 export const draftTables = {
   draft: defineTable({
     key: keyIn.user<[conversationId: string]>('d'),
-    record: defineRecord<DraftRecord>('draft', { text, version: number, saveTime: number }),
+    record: draftRecord,
     changeEvent: {
       list: 'drafts',
       live: ({ parts: [, conversationId], record }) => draftEvent({ conversationId, ...record }),
@@ -33,7 +35,7 @@ export const draftTables = {
   /** Written with every change to a draft. It stays when there are no drafts. */
   head: defineTable({
     key: keyIn.user('dn'),
-    record: defineRecord<HeadRecord>('count of drafts', { lastVersion: number, removed: text }),
+    record: headRecord,
     changeEvent: {
       list: 'drafts',
       live: ({ record: { removed, lastVersion } }) =>

@@ -1,29 +1,29 @@
 import { keyIn } from '../../../chat/tables/partitions.js';
 import { defineRecord, kinds, optionalSince } from '../../../chat/tables/record.js';
+import type { RecordOf } from '../../../chat/tables/record.js';
 import { defineTable } from '../../../chat/tables/table.js';
 
-type SumRecord = { readonly files: number; readonly bytes: number };
+const { number, flag } = kinds;
+
+type SumRecord = RecordOf<typeof sumRecord>;
+const sumRecord = defineRecord('space of files', { files: number, bytes: number });
 
 /** `leaving`: the file is about to be deleted, so `FileQuota.settle` must keep this row. */
-type OwnFileRecord = { readonly size: number; readonly leaving?: boolean };
-
-const { number, flag } = kinds;
+type OwnFileRecord = RecordOf<typeof ownFileRecord>;
+const ownFileRecord = defineRecord('own file', { size: number, leaving: optionalSince(2, flag) });
 
 /** The files themselves are in the core's tables, because messages refer to them and nodes copy their chunks. */
 export const quotaTables = {
   /** The space of a file that the user has uploaded. A packed file counts only in the sum. */
   file: defineTable({
     key: keyIn.user<[fileId: string]>('f'),
-    record: defineRecord<OwnFileRecord>('own file', {
-      size: number,
-      leaving: optionalSince(2, flag),
-    }),
+    record: ownFileRecord,
     backup: 'lasting',
     export: 'derived',
   }),
   sum: defineTable({
     key: keyIn.user('fn'),
-    record: defineRecord<SumRecord>('space of files', { files: number, bytes: number }),
+    record: sumRecord,
     export: 'derived',
   }),
 };

@@ -45,13 +45,13 @@ export const reminderTables = {
   /** Written with every change of the list. */
   head: defineTable({
     key: keyIn.user('rmn'),
-    record: defineRecord<object>('head of reminders', {}),
+    record: defineRecord('head of reminders', {}),
     changeEvent: 'reminders',
     export: 'derived',
   }),
   /** For a text reminder, the key has its id in place of the conversation, and 0 as the number. */
   timer: defineTable({
     key: keyIn.service<[time: number, accountId: string, conversationId: string, seq: number]>('rm'),
-    record: defineRecord<object>('timer of a reminder', {}),
+    record: defineRecord('timer of a reminder', {}),
   }),
 };

@@ -2,41 +2,38 @@ import { isoTime } from '../../../chat/context/iso-time.js';
 import type { Time } from '../../../chat/context/types.js';
 import { keyIn } from '../../../chat/tables/partitions.js';
 import { defineRecord, kinds } from '../../../chat/tables/record.js';
+import type { RecordOf } from '../../../chat/tables/record.js';
 import { defineTable } from '../../../chat/tables/table.js';
 
-const { text, number, flag, maybe, oneOf } = kinds;
+const { text, number, time, flag, maybe, oneOf } = kinds;
 
 export type TimerKey = [time: Time, accountId: string, id: string, ticket: string];
 
-export type ScheduledRecord = {
-  readonly conversationId: string;
+export type ScheduledRecord = RecordOf<typeof scheduledRecord>;
+const scheduledRecord = defineRecord('scheduled message', {
+  conversationId: text,
   /** Account id of the other person, if the conversation may have no message yet; otherwise ''. */
-  readonly peerId: string;
-  readonly text: string;
-  readonly sendTime: Time;
-  readonly replyTo: number;
-  readonly threadSeq: number;
-  readonly alsoToGroup: boolean;
-  readonly title: string;
+  peerId: text,
+  text,
+  sendTime: time,
+  replyTo: number,
+  threadSeq: number,
+  alsoToGroup: flag,
+  title: text,
   /** 'sending': a node may have sent it, so it does not change any more. */
-  readonly state: 'waiting' | 'sending' | 'refused';
+  state: oneOf('waiting', 'sending', 'refused'),
   /** The reason for the state 'refused'; otherwise ''. */
-  readonly refusal: string;
+  refusal: text,
   /** The last message of the conversation before the first attempt (G3); null: there was no attempt. */
-  readonly knownSeq: number | null;
+  knownSeq: maybe(number),
   /** New for each change by the user. It tells the record's own timer from outdated ones. */
-  readonly ticket: string;
-};
+  ticket: text,
+});
 
 export const scheduledTables = {
   message: defineTable({
     key: keyIn.user<[id: string]>('o'),
-    record: defineRecord<ScheduledRecord>('scheduled message', {
-      ...{ conversationId: text, peerId: text, text, sendTime: number },
-      ...{ replyTo: number, threadSeq: number, alsoToGroup: flag, title: text },
-      state: oneOf('waiting', 'sending', 'refused'),
-      ...{ refusal: text, knownSeq: maybe(number), ticket: text },
-    }),
+    record: scheduledRecord,
     accountExport: {
       position: 90,
       ownOnly: true,
@@ -48,18 +45,18 @@ export const scheduledTables = {
   /** Written with every change to the scheduled messages. It stays when there are none. */
   head: defineTable({
     key: keyIn.user('on'),
-    record: defineRecord<{ readonly count: number }>('count of scheduled messages', { count: number }),
+    record: defineRecord('count of scheduled messages', { count: number }),
     changeEvent: 'scheduled',
     export: 'derived',
   }),
   timer: defineTable({
     key: keyIn.service<TimerKey>('e'),
-    record: defineRecord<object>('timer of a scheduled message', {}),
+    record: defineRecord('timer of a scheduled message', {}),
   }),
   /** Exists from a rewind until the messages are held that came due before the service started again. */
   reopening: defineTable({
     key: keyIn.store('reopening'),
-    record: defineRecord<object>('reopening after a rewind', {}),
+    record: defineRecord('reopening after a rewind', {}),
   }),
 };
 

@@ -1,10 +1,9 @@
 import { createHash } from 'node:crypto';
-import type { Time } from '../../../chat/context/types.js';
 import { defineRecord, kinds, optionalSince, since } from '../../../chat/tables/record.js';
-import type { RecordType } from '../../../chat/tables/record.js';
+import type { RecordOf, RecordType } from '../../../chat/tables/record.js';
 import { hour } from '../../../platform/time/durations.js';
 
-const { text, number, flag, listOf, oneOf } = kinds;
+const { text, number, time, flag, listOf, oneOf } = kinds;
 
 /** Milliseconds after its last event for which an alert is remembered, unless it is listed as firing or waits for a time. */
 export const alertLifetime = 8 * 24 * hour;
@@ -15,49 +14,51 @@ export const retryTime = 5 * 60_000;
  * What a source has said about one key. What people did is in the summary of the message that pages. The record has no
  * text once its step is done, and IDs, names and labels are hashes (G8).
  */
-export type AlertRecord = {
+export type AlertRecord = Stored & { readonly urgentAction: NonNullable<Stored['urgentAction']> };
+type Stored = RecordOf<typeof stored>;
+const stored = defineRecord('post of a webhook', {
   /** Identifies the outage. With `step`, it makes the IDs of messages and edits, so that repeating a step is harmless. */
-  readonly id: string;
-  readonly step: number;
+  id: text,
+  step: number,
   /** Number of the outage's message; 0: not sent yet. */
-  readonly seq: number;
+  seq: number,
   /** The channel's last message before this step. */
-  readonly knownSeq: number;
+  knownSeq: number,
   /** The first message of its thread; 0: none. */
-  readonly thread: number;
+  thread: number,
   /** The text that this step has yet to send or to edit in, and a reply that it has yet to send; '': none. */
-  readonly text: string;
-  readonly reply: string;
+  text,
+  reply: text,
   /** Of the latest text. */
-  readonly hash: string;
-  readonly resolved: boolean;
+  hash: text,
+  resolved: flag,
   /** The latest event's `sharedLabels` and `count`, and the `ids` of all events in this outage. */
-  readonly labels: readonly string[];
-  readonly count: number;
-  readonly known: readonly string[];
+  labels: listOf(text),
+  count: number,
+  known: listOf(text),
   /** Time of the last step, and of the last message or reply. */
-  readonly time: Time;
-  readonly wakeTime: Time;
+  time,
+  wakeTime: time,
   /** What this step has yet to do: make its message or reply urgent, or resolve `urgentSeq`. */
-  readonly urgentAction: '' | 'ring' | 'resolve';
+  urgentAction: optionalSince(2, oneOf('', 'ring', 'resolve')),
   /** The latest urgent, merged or held message; 0: none. No earlier one is open. */
-  readonly urgentSeq: number;
+  urgentSeq: since(2, number, 0),
   /** The alerts that need no further page: their IDs or, if the source has none, their number. */
-  readonly urgentIds: readonly string[];
-  readonly urgentCount: number;
+  urgentIds: since(2, listOf(text), []),
+  urgentCount: since(2, number, 0),
   /** Empty in a record from before schema 8, which has none of the following. */
-  readonly groupId: string;
+  groupId: since(3, text, ''),
   /** The `names` in this outage. */
-  readonly names: readonly string[];
+  names: since(3, listOf(text), []),
   /** The latest `startTime` and `endTime` of any outage. */
-  readonly startTime: Time;
-  readonly endTime: Time;
+  startTime: since(3, time, 0),
+  endTime: since(3, time, 0),
   /** When a rule pages, and when it resolves; 0: never. */
-  readonly pageTime: Time;
-  readonly resolveTime: Time;
+  pageTime: since(3, time, 0),
+  resolveTime: since(3, time, 0),
   /** No trigger has been allowed to page since the alert was last quiet. */
-  readonly isUnpaged: boolean;
-};
+  isUnpaged: since(3, flag, false),
+});
 
 export const blankAlert: AlertRecord = {
   id: '',
@@ -87,39 +88,9 @@ export const blankAlert: AlertRecord = {
   isUnpaged: true,
 };
 
-type Stored = Omit<AlertRecord, 'urgentAction'> & Partial<Pick<AlertRecord, 'urgentAction'>>;
-
-const stored = defineRecord<Stored>('post of a webhook', {
-  id: text,
-  step: number,
-  seq: number,
-  knownSeq: number,
-  thread: number,
-  text,
-  reply: text,
-  hash: text,
-  resolved: flag,
-  labels: listOf(text),
-  count: number,
-  known: listOf(text),
-  time: number,
-  wakeTime: number,
-  urgentAction: optionalSince(2, oneOf('', 'ring', 'resolve')),
-  urgentSeq: since(2, number, 0),
-  urgentIds: since(2, listOf(text), []),
-  urgentCount: since(2, number, 0),
-  groupId: since(3, text, ''),
-  names: since(3, listOf(text), []),
-  startTime: since(3, number, 0),
-  endTime: since(3, number, 0),
-  pageTime: since(3, number, 0),
-  resolveTime: since(3, number, 0),
-  isUnpaged: since(3, flag, false),
-});
-
 /** A record of version 1 belongs to an alert that never paged. */
 export const alertRecord: RecordType<AlertRecord> = {
-  encode: (record) => stored.encode(record),
+  ...stored,
   decode(bytes) {
     const { urgentAction, ...record } = stored.decode(bytes);
     return {

@@ -1,43 +1,44 @@
-import type { Time } from '../../../chat/context/types.js';
 import { keyIn } from '../../../chat/tables/partitions.js';
 import { defineRecord, kinds } from '../../../chat/tables/record.js';
+import type { RecordOf } from '../../../chat/tables/record.js';
 import { defineTable } from '../../../chat/tables/table.js';
 import type { RowOf } from '../../../chat/tables/table.js';
 import { alertSourceKinds } from '../../../model/content/monitors.js';
-import type { AlertSourceKind } from '../../../model/content/monitors.js';
 import { alertRecord } from './alert-record.js';
 
-const { text, number, oneOf } = kinds;
+const { text, number, time, oneOf } = kinds;
 
 /** The page that a bot's merged alerts share. */
-export type StormRecord = {
+export type StormRecord = RecordOf<typeof stormRecord>;
+const stormRecord = defineRecord('storm of alerts', {
   /** The group's last message when the page was planned. */
-  readonly knownSeq: number;
+  knownSeq: number,
   /** Number of the page; 0: not sent yet. */
-  readonly pageSeq: number;
+  pageSeq: number,
   /** The page stands for the merged alerts up to this message; 0: no page is planned or open. */
-  readonly lastSeq: number;
+  lastSeq: number,
   /** The numbers that the page shows: all its alerts, and those that have not recovered. */
-  readonly count: number;
-  readonly firing: number;
+  count: number,
+  firing: number,
   /** The `lastSeq` of the latest page that nobody answered. */
-  readonly expiredSeq: number;
+  expiredSeq: number,
   /** Time of the latest page, and of the last change to this record. */
-  readonly pageTime: Time;
-  readonly time: Time;
-};
+  pageTime: time,
+  time,
+});
 
 /** A maintenance window. Its alerts are posted without a page. */
-export type WindowRecord = {
-  readonly sourceKind: AlertSourceKind;
+export type WindowRecord = RecordOf<typeof windowRecord>;
+const windowRecord = defineRecord('maintenance window', {
+  sourceKind: oneOf(...alertSourceKinds),
   /** Of the bot's account or the heartbeat monitor; '' for the whole channel. */
-  readonly sourceId: string;
-  readonly startTime: Time;
+  sourceId: text,
+  startTime: time,
   /** 0: it was ended early. */
-  readonly endTime: Time;
-  readonly reason: string;
-  readonly creatorId: string;
-};
+  endTime: time,
+  reason: text,
+  creatorId: text,
+});
 
 /** `audience`: a hash of the people whom the storm's alerts mention; '': nobody. */
 export type StormId = [groupId: string, botId: string, audience: string];
@@ -51,45 +52,28 @@ export const alertTables = {
     record: alertRecord,
     export: false,
   }),
-  storm: defineTable({
-    key: keyIn.bots<StormId>('s'),
-    record: defineRecord<StormRecord>('storm of alerts', {
-      ...{ knownSeq: number, pageSeq: number, lastSeq: number, count: number, firing: number },
-      ...{ expiredSeq: number, pageTime: number, time: number },
-    }),
-  }),
+  storm: defineTable({ key: keyIn.bots<StormId>('s'), record: stormRecord }),
   /** An alert that waits for a storm's page, or whose page is open. */
   merged: defineTable({
     key: keyIn.bots<[...StormId, seq: number]>('m'),
-    record: defineRecord<object>('merged alert', {}),
+    record: defineRecord('merged alert', {}),
   }),
   /** A merged or held alert that no longer needs a page. It keeps a slow node from merging the alert. */
   ended: defineTable({
     key: keyIn.bots<[groupId: string, botId: string, seq: number]>('me'),
-    record: defineRecord<object>('ended alert', {}),
+    record: defineRecord('ended alert', {}),
     backup: false,
   }),
   /** Written by the feature `monitors`, and declared here because all alerts obey it. */
-  window: defineTable({
-    key: keyIn.bots<[groupId: string, id: string]>('mw'),
-    record: defineRecord<WindowRecord>('maintenance window', {
-      ...{ sourceKind: oneOf(...alertSourceKinds), sourceId: text, startTime: number, endTime: number },
-      ...{ reason: text, creatorId: text },
-    }),
-  }),
+  window: defineTable({ key: keyIn.bots<[groupId: string, id: string]>('mw'), record: windowRecord }),
   /** An alert that pages once no window covers it. The key ends with that of its `post` row. `monitorId`: '' for none. */
   held: defineTable({
     key: keyIn.bots<[groupId: string, botId: string, subject: string, id: string]>('mh'),
-    record: defineRecord<{ readonly monitorId: string }>('held alert', { monitorId: text }),
+    record: defineRecord('held alert', { monitorId: text }),
   }),
   /** An alert that still fires after its storm's page has stopped ringing. That page covers `firstSeq` to `lastSeq`. */
   covered: defineTable({
     key: keyIn.bots<[...StormId, seq: number]>('mc'),
-    record: defineRecord<{
-      readonly pageSeq: number;
-      readonly firstSeq: number;
-      readonly lastSeq: number;
-      readonly time: Time;
-    }>('covered alert', { pageSeq: number, firstSeq: number, lastSeq: number, time: number }),
+    record: defineRecord('covered alert', { pageSeq: number, firstSeq: number, lastSeq: number, time }),
   }),
 };

@@ -1,15 +1,15 @@
 import type { Time } from '../../../chat/context/types.js';
 import { keyIn } from '../../../chat/tables/partitions.js';
 import { defineRecord, kinds } from '../../../chat/tables/record.js';
+import type { RecordOf } from '../../../chat/tables/record.js';
 import { fieldsOf } from '../../../chat/tables/stored-content.js';
 import { defineTable } from '../../../chat/tables/table.js';
 import type { ContactTest, PagingSettings } from '../../../model/content/contact-methods.js';
 import type { ProviderName, ProviderSettings } from '../../../model/content/provider-setup.js';
 import { attemptStages, contactKinds, deliveryResults } from '../../../model/content/urgent-timeline.js';
 import type { AttemptLabel, ContactKind, DeliveryResult } from '../../../model/content/urgent-timeline.js';
-import type { ServerLanguage } from '../../../model/i18n/server-messages.js';
 
-const { text, number, flag, listOf, maybe, oneOf } = kinds;
+const { text, number, time, flag, listOf, maybe, oneOf } = kinds;
 
 export const storedStates = ['unverified', 'ready', 'broken', 'stopped'] as const;
 
@@ -29,13 +29,6 @@ export type StoredMethod = {
     readonly server?: string;
   } | null;
   readonly lastTest: ContactTest | null;
-};
-
-export type ContactsRecord = {
-  /** At most `contactLimits.methods`, the shortest delay first. */
-  readonly methods: readonly StoredMethod[];
-  readonly withText: boolean;
-  readonly language: ServerLanguage;
 };
 
 /** How far one method has got with one page. */
@@ -76,21 +69,24 @@ export type LadderRecord = AttemptLabel & {
 };
 
 /** The latest failure of a provider. `failures`: consecutive ones, or 0 once a send has worked. */
-export type ProviderRecord = {
-  readonly failures: number;
-  readonly isRejected: boolean;
-  readonly cause: string;
-  readonly time: Time;
-};
+export type ProviderRecord = RecordOf<typeof providerRecord>;
+const providerRecord = defineRecord('state of a paging provider', {
+  failures: number,
+  isRejected: flag,
+  cause: text,
+  time,
+});
 
 /** `needsSecret`: it was saved with one, so a restore leaves it incomplete. */
 export type SetupRecord = ProviderSettings & { readonly needsSecret: boolean };
 
 /** `login`: what `providerLoginOf` returned for the settings that the secret was entered for. */
-export type SecretRecord = { readonly login: string; readonly secret: string };
+export type SecretRecord = RecordOf<typeof secretRecord>;
+const secretRecord = defineRecord('secret of a paging provider', { login: text, secret: text });
 
 /** Sends of the last day, as pairs of a time and a count. */
-export type UsageRecord = { readonly slots: readonly (readonly number[])[] };
+export type UsageRecord = RecordOf<typeof usageRecord>;
+const usageRecord = defineRecord('count of sends', { slots: listOf(listOf(number)) });
 
 function shaped<T>(fields: { readonly [K in keyof T]-?: (value: unknown) => value is T[K] }) {
   const checks = Object.entries<(value: unknown) => boolean>(fields);
@@ -119,6 +115,14 @@ const isMethod = shaped<StoredMethod>({
   ),
 });
 
+export type ContactsRecord = RecordOf<typeof contactsRecord>;
+const contactsRecord = defineRecord('contact methods', {
+  /** At most `contactLimits.methods`, the shortest delay first. */
+  methods: listOf(isMethod),
+  withText: flag,
+  language: oneOf('en', 'de'),
+});
+
 const isRung = shaped<Rung>({
   methodId: text,
   kind: oneOf(...contactKinds),
@@ -136,11 +140,7 @@ export const contactTables = {
   /** Outside the users' partitions, because an incoming SMS must find its person. */
   contacts: defineTable({
     key: keyIn.service<[accountId: string]>('cm'),
-    record: defineRecord<ContactsRecord>('contact methods', {
-      methods: listOf(isMethod),
-      withText: flag,
-      language: oneOf('en', 'de'),
-    }),
+    record: contactsRecord,
     changeEvent: { list: 'contacts', recipient: (accountId) => accountId, catchUp: false },
     accountExport: {
       position: 210,
@@ -184,26 +184,18 @@ export const contactTables = {
   /** The page that a reply with this code acknowledges. */
   replyCode: defineTable({
     key: keyIn.service<[accountId: string, code: string]>('cmr'),
-    record: defineRecord<{ readonly page: string; readonly time: Time }>('reply code', {
-      page: text,
-      time: number,
-    }),
+    record: defineRecord('reply code', { page: text, time }),
     backup: false,
   }),
   /** `owner`: an account's id, or `workspace`. */
   usage: defineTable({
     key: keyIn.service<[owner: string, counter: string]>('cmu'),
-    record: defineRecord<UsageRecord>('count of sends', { slots: listOf(listOf(number)) }),
+    record: usageRecord,
     backup: false,
   }),
   provider: defineTable({
     key: keyIn.service<[kind: ContactKind]>('cmp'),
-    record: defineRecord<ProviderRecord>('state of a paging provider', {
-      failures: number,
-      isRejected: flag,
-      cause: text,
-      time: number,
-    }),
+    record: providerRecord,
     backup: false,
   }),
   providerSetup: defineTable({
@@ -219,7 +211,7 @@ export const contactTables = {
   }),
   providerSecret: defineTable({
     key: keyIn.service<[provider: ProviderName]>('cmvs'),
-    record: defineRecord<SecretRecord>('secret of a paging provider', { login: text, secret: text }),
+    record: secretRecord,
     // It can spend the account's money, and sign acknowledgments.
     backup: false,
   }),

@@ -1,13 +1,13 @@
 import { keyIn } from '../../../chat/tables/partitions.js';
 import { defineRecord, kinds, optionalSince } from '../../../chat/tables/record.js';
+import type { RecordOf } from '../../../chat/tables/record.js';
 import { defineTable } from '../../../chat/tables/table.js';
 import { timelineEntry } from '../../../chat/tables/timeline-records.js';
 import type { TimelinePosition } from '../../../chat/tables/timeline-records.js';
 import { drillReaches } from '../../../model/drill.js';
 import type { Drill, DrillResult, DrillSchedule } from '../../../model/drill.js';
-import type { Time } from '../../../model/types.js';
 
-const { text, number, flag, listOf, maybe, oneOf } = kinds;
+const { text, number, time, flag, listOf, maybe, oneOf } = kinds;
 
 export type DrillAudience = {
   readonly everybody: boolean;
@@ -25,7 +25,12 @@ export type DrillResultRecord = Omit<DrillResult, 'deliveries' | 'encryption'> &
 };
 
 /** Per channel, how many of the warnings about this expiry are dealt with. */
-type ExpiryWarning = { readonly expireTime: Time; readonly pushed: number; readonly mailed: number };
+type ExpiryWarning = RecordOf<typeof expiryWarningRecord>;
+const expiryWarningRecord = defineRecord('expiry warning', {
+  expireTime: time,
+  pushed: number,
+  mailed: number,
+});
 
 const audience = {
   everybody: flag,
@@ -65,11 +70,7 @@ export const drillTables = {
   }),
   expiryWarning: defineTable({
     key: keyIn.service<[accountId: string, sessionId: string]>('drw'),
-    record: defineRecord<ExpiryWarning>('expiry warning', {
-      expireTime: number,
-      pushed: number,
-      mailed: number,
-    }),
+    record: expiryWarningRecord,
     backup: false,
   }),
   delivery: defineTable({

@@ -6,6 +6,6 @@ export const escalationTables = {
   /** The person's devices may show the urgent message. */
   notified: defineTable({
     key: keyIn.service<[conversationId: string, seq: number, accountId: string]>('un'),
-    record: defineRecord<object>('notified person', {}),
+    record: defineRecord('notified person', {}),
   }),
 };

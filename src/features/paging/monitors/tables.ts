@@ -78,7 +78,7 @@ export const monitorTables = {
   /** Written whenever a monitor gets a name, to guard the limits and keep names unique. */
   heartbeatHead: defineTable({
     key: keyIn.bots('hbh'),
-    record: defineRecord<object>('head of heartbeat monitors', {}),
+    record: defineRecord('head of heartbeat monitors', {}),
     backup: false,
   }),
 };

@@ -6,6 +6,6 @@ export const retentionTables = {
   /** How far retention has deleted texts in a conversation. `seq`: number of the last such message. */
   cursor: defineTable({
     key: keyIn.store<[conversationId: string]>('retained'),
-    record: defineRecord<{ readonly seq: number }>('retention cursor', { seq: kinds.number }),
+    record: defineRecord('retention cursor', { seq: kinds.number }),
   }),
 };

@@ -1,31 +1,29 @@
-import type { Time } from '../../../../chat/context/types.js';
 import { keyIn } from '../../../../chat/tables/partitions.js';
 import { defineRecord, kinds } from '../../../../chat/tables/record.js';
+import type { RecordOf } from '../../../../chat/tables/record.js';
 import { defineTable } from '../../../../chat/tables/table.js';
 
-const { text, number, flag, listOf } = kinds;
+const { text, time, flag, listOf } = kinds;
 
 /** An owner has named the account for break-glass access. */
-export type BreakGlassGrant = {
+export type BreakGlassGrant = RecordOf<typeof breakGlassGrantRecord>;
+const breakGlassGrantRecord = defineRecord('break-glass grant', {
   /** A withdrawn grant stays until its sessions have ended. */
-  readonly withdrawn: boolean;
+  withdrawn: flag,
   /** The passkey that has last passed the person's test; '': none. */
-  readonly testedPasskey: string;
+  testedPasskey: text,
   /** The sessions whose login is in the audit log, and whose end is not yet. */
-  readonly sessionIds: readonly string[];
-};
+  sessionIds: listOf(text),
+});
 
 /** The providers that one node has found down. */
-type OutageVote = { readonly sources: readonly string[]; readonly time: Time };
+type OutageVote = RecordOf<typeof outageVoteRecord>;
+const outageVoteRecord = defineRecord('outage vote', { sources: listOf(text), time });
 
 export const breakGlassTables = {
   grant: defineTable({
     key: keyIn.service<[accountId: string]>('bg'),
-    record: defineRecord<BreakGlassGrant>('break-glass grant', {
-      withdrawn: flag,
-      testedPasskey: text,
-      sessionIds: listOf(text),
-    }),
+    record: breakGlassGrantRecord,
     accountExport: {
       position: 60,
       lines: ({ record }) => (record.withdrawn ? [] : [{ type: 'break_glass' }]),
@@ -33,11 +31,11 @@ export const breakGlassTables = {
   }),
   refusal: defineTable({
     key: keyIn.service<[accountId: string, source: string]>('bgr'),
-    record: defineRecord<{ readonly source: string }>('refusal by a provider', { source: text }),
+    record: defineRecord('refusal by a provider', { source: text }),
   }),
   vote: defineTable({
     key: keyIn.service<[nodeId: string]>('bgv'),
-    record: defineRecord<OutageVote>('outage vote', { sources: listOf(text), time: number }),
+    record: outageVoteRecord,
     backup: false,
   }),
 };

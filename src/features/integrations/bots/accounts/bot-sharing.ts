@@ -7,6 +7,7 @@ import { callerProfile } from '../../../../chat/people/account-lookup.js';
 import { botHomes } from '../../../../chat/people/bot-homes.js';
 import { foldUsername } from '../../../../chat/people/username.js';
 import { transact } from '../../../../chat/store-access/transaction.js';
+import type { BotRecord } from '../../../../chat/tables/bot-tables.js';
 import { tables } from '../../../../chat/tables/tables.js';
 import type { Bot } from '../../../../model/bots.js';
 import { botReasons } from '../reasons.js';
@@ -54,7 +55,7 @@ export class BotSharing {
   }
 
   /** Takes a bot out of all other groups, so that their consent does not pass to a later bot of its name. */
-  async recall(homeId: string, bot: Pick<Bot, 'accountId' | 'username' | 'available'>): Promise<void> {
+  async recall(homeId: string, bot: Pick<BotRecord, 'accountId' | 'username' | 'available'>): Promise<void> {
     const { context, accesses, groups } = this.core;
     const { accountId } = bot;
     if (bot.available) await this.setAvailable(homeId, bot, false);

@@ -57,7 +57,7 @@ export function tokenSession(
 /** The tokens among the sessions of a bot, oldest first. */
 export function tokensIn(sessions: readonly RowOf<typeof tables.session>[]): readonly BotToken[] {
   const tokens = sessions.flatMap(({ parts: [, id], record }) => {
-    const { scope = '', reach, deviceName: label, createTime, urgentAlerts, urgent } = record;
+    const { scope, reach, deviceName: label, createTime, urgentAlerts, urgent } = record;
     if (scope === '') return [];
     return {
       id,

@@ -2,12 +2,14 @@ import type { ButtonPress, CommandInput, EphemeralReply } from '../../../../mode
 import { onlyGroupOf, reaches } from '../../../../chat/context/reach.js';
 import { keyIn } from '../../../../chat/tables/partitions.js';
 import { defineRecord, kinds } from '../../../../chat/tables/record.js';
+import type { RecordOf } from '../../../../chat/tables/record.js';
 import { fieldsOf, isButton } from '../../../../chat/tables/stored-content.js';
 import { defineTable } from '../../../../chat/tables/table.js';
 
 const { text, number, listOf } = kinds;
 
-export type Expiring = { readonly expireTime: number };
+export type Expiring = RecordOf<typeof expiringRecord>;
+const expiringRecord = defineRecord('tombstone of an interaction', { expireTime: number });
 
 /** In the bot's partition. Optional fields are '' or 0. */
 export type PressRecord = Required<Omit<ButtonPress, 'username'>> & Expiring;
@@ -16,7 +18,11 @@ export type PressRecord = Required<Omit<ButtonPress, 'username'>> & Expiring;
 export type EphemeralRecord = Required<EphemeralReply>;
 
 /** `commands` are for its home group, `sharedCommands` for all other conversations. */
-export type CommandsRecord = Readonly<Record<'commands' | 'sharedCommands', readonly CommandInput[]>>;
+export type CommandsRecord = RecordOf<typeof commandsRecord>;
+const commandsRecord = defineRecord('commands of a bot', {
+  commands: listOf(isCommand),
+  sharedCommands: listOf(isCommand),
+});
 
 function isCommand(value: unknown): value is CommandInput {
   const { name, description } = fieldsOf(value);
@@ -24,7 +30,7 @@ function isCommand(value: unknown): value is CommandInput {
 }
 
 /** Written for the event streams. */
-const interactionHead = defineRecord<object>('head of interactions', {});
+const interactionHead = defineRecord('head of interactions', {});
 
 export const interactionTables = {
   press: defineTable({
@@ -65,7 +71,7 @@ export const interactionTables = {
   /** Keeps a retry from bringing back a confirmed press or a dismissed reply. */
   tombstone: defineTable({
     key: keyIn.user<[id: string]>('it'),
-    record: defineRecord<Expiring>('tombstone of an interaction', { expireTime: number }),
+    record: expiringRecord,
     backup: false,
   }),
   pressHead: defineTable({
@@ -83,15 +89,12 @@ export const interactionTables = {
   /** Some of the account's rows have expired by this time, which is a full hour. */
   timer: defineTable({
     key: keyIn.service<[time: number, accountId: string]>('ix'),
-    record: defineRecord<object>('timer of interactions', {}),
+    record: defineRecord('timer of interactions', {}),
     backup: false,
   }),
   commands: defineTable({
     key: keyIn.user('ic'),
-    record: defineRecord<CommandsRecord>('commands of a bot', {
-      commands: listOf(isCommand),
-      sharedCommands: listOf(isCommand),
-    }),
+    record: commandsRecord,
     export: 'custom',
   }),
 };

@@ -1,32 +1,36 @@
 import type { Time } from '../../../../chat/context/types.js';
 import { keyIn } from '../../../../chat/tables/partitions.js';
 import { defineRecord, kinds } from '../../../../chat/tables/record.js';
+import type { RecordOf } from '../../../../chat/tables/record.js';
 import { defineTable } from '../../../../chat/tables/table.js';
 import type { PushKeyPair, PushSubscription } from './push-service.js';
 
-const { text, number, bytes, flag } = kinds;
+const { text, number, time, bytes, flag } = kinds;
 
 export type PushSubscriptionRecord = PushSubscription & { readonly createTime: Time };
 
 /** A session's browser or app that receives notifications. */
-export type Device = { readonly accountId: string; readonly sessionId: string };
+export type Device = RecordOf<typeof deviceRecord>;
+const deviceRecord = defineRecord('push endpoint', { accountId: text, sessionId: text });
 
 /** What a device shows of a conversation. */
-export type AlertRecord = {
+export type AlertRecord = RecordOf<typeof alertRecord>;
+const alertRecord = defineRecord('alert', {
   /** Number of the message; 0: nothing yet. */
-  readonly seq: number;
+  seq: number,
   /** `editTime` of the message as it is shown. */
-  readonly editTime: Time;
+  editTime: time,
   /** Number of a message of which the device has to be told as soon as its push service allows it; 0: none. */
-  readonly waiting: number;
-};
+  waiting: number,
+});
 
 /** How far the messages of the store have been handed over to push services. */
-export type PushPositionRecord = {
-  readonly revision: number;
+export type PushPositionRecord = RecordOf<typeof pushPositionRecord>;
+const pushPositionRecord = defineRecord('position of push', {
+  revision: number,
   /** The node that does this now; '': none. */
-  readonly node: string;
-};
+  node: text,
+});
 
 export const pushTables = {
   keys: defineTable({
@@ -47,16 +51,10 @@ export const pushTables = {
     }),
   }),
   /** The session that uses an endpoint. `hash`: of the endpoint. */
-  endpoint: defineTable({
-    key: keyIn.push<[hash: string]>('e'),
-    record: defineRecord<Device>('push endpoint', { accountId: text, sessionId: text }),
-  }),
+  endpoint: defineTable({ key: keyIn.push<[hash: string]>('e'), record: deviceRecord }),
   alert: defineTable({
     key: keyIn.push<[accountId: string, sessionId: string, conversationId: string]>('a'),
-    record: defineRecord<AlertRecord>('alert', { seq: number, editTime: number, waiting: number }),
+    record: alertRecord,
   }),
-  position: defineTable({
-    key: keyIn.store('push'),
-    record: defineRecord<PushPositionRecord>('position of push', { revision: number, node: text }),
-  }),
+  position: defineTable({ key: keyIn.store('push'), record: pushPositionRecord }),
 };

@@ -12,11 +12,12 @@ import type {
   Presence,
   Reacted,
   Reaction,
+  ThreadNews,
   Typing,
 } from '../model/types.js';
 import type { ContentInput, PollTally } from '../model/content/content.js';
 import type { Rewind } from '../model/rewind.js';
-import type { Thread, ThreadNews } from '../model/threads.js';
+import type { Thread } from '../model/threads.js';
 import type { CallSignal } from '../model/calls.js';
 
 export type { Layout } from '../model/layout.js';
@@ -28,15 +29,16 @@ export type {
   SetupChange,
   SetupStep,
 } from '../model/service-setup.js';
-export type { ListedThread, Thread, ThreadNews } from '../model/threads.js';
+export type { ListedThread, Thread } from '../model/threads.js';
 export type {
   Account,
-  ClientKind,
-  BlockedPerson,
   AuditEntry,
   BackupSchedule,
+  BlockedPerson,
+  ClientKind,
   Conversation,
   ConversationKind,
+  ConversationPage,
   Draft,
   ExcerptPart,
   FileInfo,
@@ -57,26 +59,26 @@ export type {
   MessageVersion,
   Notifications,
   Page,
+  Presence,
+  Privacy,
+  Profile,
+  Reacted,
+  Reaction,
+  ReadReceipts,
+  Readers,
   ReportedMessage,
   SavedMessage,
   SearchHit,
   SearchResults,
   Section,
-  ConversationPage,
   SentFiles,
-  ServiceReport,
-  Presence,
-  Privacy,
-  Profile,
-  Readers,
-  ReadReceipts,
   ServiceInvitation,
+  ServiceReport,
   ServiceRole,
-  Reacted,
-  Reaction,
   ServiceSettings,
   Session,
   Suspension,
+  ThreadNews,
   Time,
   Typing,
 } from '../model/types.js';

@@ -1,4 +1,4 @@
-import type { Conversation, Message, Time } from './types.js';
+import type { Conversation, Message, ThreadCounts, Time } from './types.js';
 
 /** A thread as one member sees it. Answers that the member may not read are left out of every field. */
 export type Thread = {
@@ -26,21 +26,6 @@ export type ListedThread = {
   readonly root: Message | undefined;
   /** Only on request. Oldest first. */
   readonly latestReplies?: readonly Message[];
-};
-
-/** What is unread in the threads of one conversation that a member follows. 100 means 100 or more. */
-export type ThreadNews = {
-  /** Number of threads with unread answers. */
-  readonly threadCount: number;
-  /** Number of unread answers that mention the member. */
-  readonly mentionCount: number;
-};
-
-/** What is unread in a conversation with threads. The two counts leave out answers that are only in their threads. */
-export type ThreadCounts = {
-  readonly unreadCount: number;
-  readonly mentionCount: number;
-  readonly news: ThreadNews;
 };
 
 /** Undefined if the conversation has never had a thread. */

@@ -5,7 +5,6 @@ import type { FileKind } from './content/file-kind.js';
 import type { EncryptionState } from './content/encryption.js';
 import type { Mention } from './markup/markup-node.js';
 import type { TeamMention } from './teams.js';
-import type { ThreadCounts } from './threads.js';
 
 /** Milliseconds since 1970-01-01 UTC. */
 export type Time = number;
@@ -407,6 +406,21 @@ export type Group = {
   readonly readOnly?: true;
   /** For clients that show threads. Missing if the group has never had one. */
   readonly threadCounts?: ThreadCounts;
+};
+
+/** What is unread in the threads of one conversation that a member follows. 100 means 100 or more. */
+export type ThreadNews = {
+  /** Number of threads with unread answers. */
+  readonly threadCount: number;
+  /** Number of unread answers that mention the member. */
+  readonly mentionCount: number;
+};
+
+/** What is unread in a conversation with threads. The two counts leave out answers that are only in their threads. */
+export type ThreadCounts = {
+  readonly unreadCount: number;
+  readonly mentionCount: number;
+  readonly news: ThreadNews;
 };
 
 /** A person whom the user blocks. `createTime`: when the block began. */

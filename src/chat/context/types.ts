@@ -1,6 +1,6 @@
 import type { BotReach, BotScope } from '../../model/bots.js';
 import type { PollTally } from '../../model/content/content.js';
-import type { Thread, ThreadNews } from '../../model/threads.js';
+import type { Thread } from '../../model/threads.js';
 import type {
   Conversation,
   ConversationKind,
@@ -9,6 +9,7 @@ import type {
   Presence,
   Reacted,
   Reaction,
+  ThreadNews,
   Typing,
 } from '../../model/types.js';
 

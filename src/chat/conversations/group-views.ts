@@ -1,4 +1,4 @@
-import type { ThreadCounts } from '../../model/threads.js';
+import type { ThreadCounts } from '../../model/types.js';
 import type { Store } from '../../storage/kv/store.js';
 import { decodeBlocked } from '../blocking/ignored-senders.js';
 import type { Blocked } from '../blocking/ignored-senders.js';

@@ -16,7 +16,8 @@ import type { GroupHeadRecord, GroupRecord, MemberRecord } from '../tables/group
 import { union } from '../tables/readable-ranges.js';
 import type { Readable } from '../tables/readable-ranges.js';
 import type { RefOf, RowOf } from '../tables/table.js';
-import type { HeadRecord, InfoRecord, MessageRecord } from '../tables/tables.js';
+import type { HeadRecord, InfoRecord } from '../tables/tables.js';
+import type { MessageRecord } from '../tables/message-record.js';
 import { tables } from '../tables/tables.js';
 import { readableBy } from './direct-heads.js';
 import type { DirectRecords } from './direct-records.js';

@@ -4,7 +4,7 @@ import { lruCache } from '../concurrency/lru-cache.js';
 import type { Member } from '../context/types.js';
 import { membersIn } from '../message-log/member-lookup.js';
 import type { MemberLookup } from '../message-log/member-lookup.js';
-import type { MessageRecord } from '../tables/tables.js';
+import type { MessageRecord } from '../tables/message-record.js';
 import { tables } from '../tables/tables.js';
 import { readAll } from '../store-access/read-all.js';
 

@@ -2,7 +2,7 @@
 // commit, so such a message has only row 0, which lists the members. Every member reads that row anyway.
 import { maxMentionRows } from '../../model/teams.js';
 import type { MentionRecord } from '../tables/group-tables.js';
-import type { MessageRecord } from '../tables/tables.js';
+import type { MessageRecord } from '../tables/message-record.js';
 import { tables } from '../tables/tables.js';
 
 type Mentioning = Pick<MessageRecord, 'sender' | 'mentions' | 'teams'>;

@@ -4,7 +4,7 @@ import { pollLimits } from '../../model/content/content.js';
 import type { Call, Content, ContentInput, PollInput } from '../../model/content/content.js';
 import { legacyContent } from '../../model/content/legacy.js';
 import { ChatError } from '../errors/chat-error.js';
-import type { MessageRecord } from '../tables/tables.js';
+import type { MessageRecord } from '../tables/message-record.js';
 import type { StoredContent, StoredPoll, StoredUrgent } from '../tables/stored-content.js';
 import { areValidButtons } from './buttons.js';
 

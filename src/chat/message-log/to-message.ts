@@ -1,7 +1,7 @@
 import { encryptedPlaceholder, isEncrypted } from '../../model/content/encryption.js';
 import type { GroupEvent, Member, MemberRole, Mention, Message } from '../context/types.js';
 import { toFile } from '../tables/attached-file.js';
-import type { MessageRecord } from '../tables/tables.js';
+import type { MessageRecord } from '../tables/message-record.js';
 import type { MemberLookup } from './member-lookup.js';
 import { contentIn, toContent } from './message-content.js';
 

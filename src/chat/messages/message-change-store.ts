@@ -35,7 +35,7 @@ import type { Usernames, Writer } from '../people/usernames.js';
 import { LegalHoldList } from '../service/legal-hold-list.js';
 import { readRow } from '../store-access/read-rows.js';
 import { isReadable } from '../tables/readable-ranges.js';
-import type { MessageRecord } from '../tables/tables.js';
+import type { MessageRecord } from '../tables/message-record.js';
 import { tables } from '../tables/tables.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 import type { EditOperation } from '../writer/forwarding/operation.js';

@@ -3,7 +3,6 @@ import type { FileInfo } from '../context/types.js';
 import type { FileRecord } from './file-tables.js';
 import { fileTables } from './file-tables.js';
 import { latestFirst } from './latest-first.js';
-import { tables } from './tables.js';
 import { isStoredKind, withKind } from './stored-kind.js';
 import type { StoredKind } from './stored-kind.js';
 
@@ -51,10 +50,10 @@ export function accountFileFields({ id, name, type, size, kind }: FileInfo): obj
 export function fileWrites(id: string, seq: number, fileIds: readonly string[]): readonly Put[] {
   const list = fileTables.filesOfMessage.encode({ fileIds });
   return [
-    { type: 'put', key: tables.filesOfMessage.key(id, latestFirst(seq)), value: list },
+    { type: 'put', key: fileTables.filesOfMessage.key(id, latestFirst(seq)), value: list },
     ...fileIds.map((fileId) => ({
       type: 'put' as const,
-      key: tables.messageOfFile.key(id, fileId, seq),
+      key: fileTables.messageOfFile.key(id, fileId, seq),
       value: fileTables.messageOfFile.encode({ seq }),
     })),
   ];
@@ -80,7 +79,10 @@ export function fileErasures(id: string, seq: number, files: readonly AttachedFi
 
 function erasures(id: string, seq: number, fileIds: readonly string[]): readonly Write[] {
   return [
-    { type: 'delete', key: tables.filesOfMessage.key(id, latestFirst(seq)) },
-    ...fileIds.map((fileId) => ({ type: 'delete' as const, key: tables.messageOfFile.key(id, fileId, seq) })),
+    { type: 'delete', key: fileTables.filesOfMessage.key(id, latestFirst(seq)) },
+    ...fileIds.map((fileId) => ({
+      type: 'delete' as const,
+      key: fileTables.messageOfFile.key(id, fileId, seq),
+    })),
   ];
 }

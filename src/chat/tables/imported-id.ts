@@ -1,4 +1,4 @@
-import type { MessageRecord } from './tables.js';
+import type { MessageRecord } from './message-record.js';
 
 /** Clients can't send an id with a space, so nobody can pass a message off as an imported one. */
 const prefix = 'i ';

@@ -1,4 +1,4 @@
-import type { MessageRecord } from './tables.js';
+import type { MessageRecord } from './message-record.js';
 
 /**
  * The senders of a group's messages: three bytes each, with the member's number. This is enough to count

@@ -1,7 +1,6 @@
 import { pageTables } from './alert-tables.js';
 import { urgentTables } from './urgent-tables.js';
 import { accountTables } from './account-tables.js';
-import { isAttachedFile } from './attached-file.js';
 import { blockTables } from './block-tables.js';
 import { botTables } from './bot-tables.js';
 import { changeTables } from './change-tables.js';
@@ -10,6 +9,7 @@ import { fileTables } from './file-tables.js';
 import { groupTables } from './group-tables.js';
 import type { UnreadMark } from './group-tables.js';
 import { keywordTables } from './keyword-tables.js';
+import { messageRecord } from './message-record.js';
 import { policyTables } from './policy-tables.js';
 import { preferenceTables } from './preference-tables.js';
 import { isRanges } from './readable-ranges.js';
@@ -20,13 +20,11 @@ import { scheduleTables } from './schedule-tables.js';
 import { serviceTables } from './service-tables.js';
 import { sessionTables } from './session-tables.js';
 import { storeTables } from './store-tables.js';
-import { isStoredContent } from './stored-content.js';
-import type { StoredContent } from './stored-content.js';
 import { defineTable } from './table.js';
-import { isStoredTeamMention, teamTables } from './team-tables.js';
+import { teamTables } from './team-tables.js';
 import { threadTables } from './thread-tables.js';
 
-const { text, number, time, flag, maybe, listOf, oneOf } = kinds;
+const { text, number, time, flag, listOf, oneOf } = kinds;
 const optionalNumber = (value: unknown): value is number | undefined => value === undefined || number(value);
 
 /** A conversation that the user is in. */
@@ -90,56 +88,6 @@ const headRecord = defineCompactRecord('head', {
   epoch: since(3, number, 0),
   /** Increases with each reply in a thread; 0: the conversation has never had one. */
   threadTurn: since(4, number, 0),
-});
-
-/** A message. */
-export type MessageRecord = RecordOf<typeof messageRecord>;
-const messageRecord = defineCompactRecord('message', {
-  /** The sender's index among the members. In a group: the member's number. */
-  sender: number,
-  /** How many messages this sender had sent, including this one. In a group: 0. */
-  ordinal: number,
-  createTime: time,
-  clientMessageId: text,
-  /** null: the message was deleted for everyone. */
-  text: maybe(text),
-  /**
-   * Revision at which the message was appended. Only stored when an edit or a deletion rewrites the record;
-   * null before that.
-   */
-  appended: maybe(number),
-  /** In a group: numbers of the mentioned members; 0 stands for everybody. */
-  mentions: since(2, listOf(number), []),
-  /** In a group: the kind of event that the message reports; '': a normal message. */
-  event: since(
-    2,
-    oneOf('', 'created', 'joined', 'left', 'added', 'removed', 'title', 'topic', 'settings', 'role'),
-    '',
-  ),
-  /** Numbers of the members whom the event concerns. */
-  subjects: since(2, listOf(number), []),
-  /** Number of the message that this one replies to; 0: none. */
-  replyTo: since(3, number, 0),
-  /** In a group: number of that message's author, who is notified as if mentioned; 0: nobody. */
-  answered: since(3, number, 0),
-  /** Username of the original author; '': the account was deleted; null: the message was not forwarded. */
-  forwardedFrom: since(3, maybe(text), null),
-  /** When the text was last edited; 0: never. */
-  editTime: since(3, time, 0),
-  files: since(3, listOf(isAttachedFile), []),
-  /** Number of the first message of the thread in which this one is an answer; 0: none. */
-  thread: since(4, number, 0),
-  /** The answer is shown in the conversation too. */
-  alsoToGroup: since(4, flag, false),
-  /** Of the thread that this message begins; '': none. */
-  title: since(4, text, ''),
-  /** Use `contentIn`: a poll or a call can also be stored as its text alone. */
-  content: optionalSince(
-    5,
-    (value): value is StoredContent | undefined => value === undefined || isStoredContent(value),
-  ),
-  /** The mentioned teams, if any. Their members are in `mentions`, too. */
-  teams: optionalSince(6, listOf(isStoredTeamMention)),
 });
 
 export const tables = {

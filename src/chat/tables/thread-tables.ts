@@ -3,7 +3,7 @@ import { latestFirst } from './latest-first.js';
 import { keyIn } from './partitions.js';
 import { defineRecord, kinds } from './record.js';
 import type { RecordOf } from './record.js';
-import type { MessageRecord } from './tables.js';
+import type { MessageRecord } from './message-record.js';
 import { defineTable } from './table.js';
 import type { RowRange } from './table.js';
 

@@ -1,5 +1,5 @@
 import { maxUnreadCount } from '../../model/limits.js';
-import type { ThreadNews } from '../../model/threads.js';
+import type { ThreadNews } from '../../model/types.js';
 import { limits } from '../../storage/kv/limits.js';
 import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
 import { read, readRow } from '../store-access/read-rows.js';

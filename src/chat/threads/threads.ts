@@ -1,4 +1,5 @@
-import type { Thread, ThreadNews } from '../../model/threads.js';
+import type { Thread } from '../../model/threads.js';
+import type { ThreadNews } from '../../model/types.js';
 import { isGroupId } from '../context/ids.js';
 import type { PageRequest } from '../context/types.js';
 

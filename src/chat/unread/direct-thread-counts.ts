@@ -1,4 +1,4 @@
-import type { ThreadCounts } from '../../model/threads.js';
+import type { ThreadCounts } from '../../model/types.js';
 import { unlessUnreadable } from '../errors/unreadable-pack.js';
 import { countedAfter } from '../membership/unread-marks.js';
 import { readMessages } from '../message-log/message-log.js';

@@ -15,7 +15,7 @@ import type { MemberRecord } from '../tables/group-tables.js';
 import { isReadable } from '../tables/readable-ranges.js';
 import { isAside } from '../tables/sender-blocks.js';
 import type { RowOf } from '../tables/table.js';
-import type { MessageRecord } from '../tables/tables.js';
+import type { MessageRecord } from '../tables/message-record.js';
 import { tables } from '../tables/tables.js';
 
 /** Number of readers whose names are returned. */

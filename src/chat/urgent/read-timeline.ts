@@ -9,7 +9,7 @@ import { urgentIn } from '../message-log/message-content.js';
 import { Pagination } from '../pagination/pagination.js';
 import { isReadable } from '../tables/readable-ranges.js';
 import type { RowOf } from '../tables/table.js';
-import type { MessageRecord } from '../tables/tables.js';
+import type { MessageRecord } from '../tables/message-record.js';
 import { tables } from '../tables/tables.js';
 import { timelinePosition } from '../tables/timeline-records.js';
 import type { TimelineRecord } from '../tables/timeline-records.js';

@@ -1,7 +1,7 @@
 import { Overtaken } from '../commits/groups/group-change.js';
 import type { Change } from '../commits/groups/group-change.js';
 import type { Attempt } from './conversation-executor.js';
-import type { GroupWriter } from './conversation-writers.js';
+import type { GroupWriter } from './conversation-writer.js';
 
 const attempts = 20;
 

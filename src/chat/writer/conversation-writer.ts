@@ -1,5 +1,7 @@
 import { observeRevision } from '../../storage/kv/read-barrier.js';
+import type { GroupOperation } from '../commits/groups/group-commit-builder.js';
 import type { GroupRequest, GroupResult } from '../commits/groups/group-requests.js';
+import type { GroupState } from '../commits/groups/group-state.js';
 import { copyHeld } from '../commits/messages/held-messages.js';
 import { HeldCopyOutdated } from '../commits/messages/log-commit-builder.js';
 import type { LogState } from '../commits/messages/log-commit-builder.js';
@@ -22,6 +24,8 @@ import { deleteReactions } from './delete-reactions.js';
 import type { EditOperation, Operation, ToggleOperation } from './forwarding/operation.js';
 import { OperationRouter } from './operation-router.js';
 import { WriterUsage } from './writer-usage.js';
+
+export type GroupWriter = ConversationWriter<GroupState, GroupOperation>;
 
 /**
  * The proxy through which this node's requests change one conversation. It passes each operation to an executor: in a

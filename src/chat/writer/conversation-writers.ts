@@ -14,6 +14,7 @@ import { ReplicaReader } from '../store-access/replica-reader.js';
 import { changeGroup } from './change-group.js';
 import type { WriterDependencies } from './conversation-executor.js';
 import { ConversationWriter } from './conversation-writer.js';
+import type { GroupWriter } from './conversation-writer.js';
 import { WriterCoordinator } from './forwarding/writer-coordinator.js';
 import { SendOrder } from './send-order.js';
 
@@ -27,7 +28,6 @@ const idleSize = { full: 128 * 1_024 * 1_024, least: 48 * 1_024 * 1_024 };
 const scans = 2;
 
 export type DirectWriter = ConversationWriter<DirectState, DirectOperation>;
-export type GroupWriter = ConversationWriter<GroupState, GroupOperation>;
 
 /** Keeps one writer for each conversation that this node is writing to or wrote to recently. */
 export class ConversationWriters {

@@ -6,7 +6,7 @@ import { nothingReferenced } from '../commits/messages/referenced-messages.js';
 import type { ReferencedMessages } from '../commits/messages/referenced-messages.js';
 import type { StoredMessage } from '../message-log/message-log.js';
 import type { AnnotationRecord } from '../tables/change-tables.js';
-import type { MessageRecord } from '../tables/tables.js';
+import type { MessageRecord } from '../tables/message-record.js';
 
 /** Number of recent messages that are cached, and the maximum length of their texts. */
 const remembered = 32;

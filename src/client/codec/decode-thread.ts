@@ -1,6 +1,6 @@
 import type * as conversation from '../../api/holdfast/v1/conversation_pb.js';
 import type * as api from '../../api/holdfast/v1/thread_pb.js';
-import type { ThreadCounts } from '../../model/threads.js';
+import type { ThreadCounts } from '../../model/types.js';
 import type { Thread, ThreadNews } from '../types.js';
 import { pick } from './pick.js';
 

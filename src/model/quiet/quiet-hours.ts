@@ -2,6 +2,7 @@ import { isUnreadable } from '../content/encryption.js';
 import { mentionedIn } from '../markup/mentions.js';
 import { plainTextOf } from '../markup/plain-text.js';
 import { quietEnd } from './quiet-end.js';
+import type { QuietPeriod, QuietPeriods } from './quiet-end.js';
 import type { Message, Time } from '../types.js';
 import { foldWords, hasWord } from '../whole-words.js';
 
@@ -14,9 +15,6 @@ export type WeeklyHours = {
   /** The same. If it is not later than `start`, the hours end on the next day. */
   readonly end: number;
 };
-
-/** From `start` to `end`, without `end`. */
-export type QuietPeriod = { readonly start: Time; readonly end: Time };
 
 /** A conversation with its own hours. Without any, it is never quiet. */
 export type ConversationHours = {
@@ -48,10 +46,8 @@ export type QuietHours = {
 };
 
 /** What decides whether a message notifies somebody. */
-export type QuietRules = Pick<QuietHours, 'periods' | 'words' | 'mentions'> & {
-  readonly people: readonly { readonly accountId: string }[];
-  readonly conversations: readonly Pick<ConversationHours, 'conversationId' | 'periods'>[];
-};
+export type QuietRules = QuietPeriods &
+  Pick<QuietHours, 'words' | 'mentions'> & { readonly people: readonly { readonly accountId: string }[] };
 
 type Written = Pick<
   Message,

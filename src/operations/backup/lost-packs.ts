@@ -13,7 +13,7 @@ import { PackedReader } from '../../chat/packs/packed-reader.js';
 import { withoutFile } from '../../chat/packs/side-index.js';
 import { latin1 } from '../../chat/packs/side-keys.js';
 import { readRow, readRows } from '../../chat/store-access/read-rows.js';
-import type { MessageRecord } from '../../chat/tables/tables.js';
+import type { MessageRecord } from '../../chat/tables/message-record.js';
 import { tables } from '../../chat/tables/tables.js';
 import { noSenders, senderBlock, withAside, withSender } from '../../chat/tables/sender-blocks.js';
 import { inOrder } from '../../data/store-io/in-order.js';

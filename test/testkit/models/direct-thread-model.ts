@@ -1,4 +1,4 @@
-import type { ThreadCounts } from '../../../src/model/threads.js';
+import type { ThreadCounts } from '../../../src/model/types.js';
 
 export type ModelMessage = {
   readonly seq: number;

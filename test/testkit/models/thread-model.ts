@@ -1,4 +1,5 @@
-import type { Thread, ThreadCounts } from '../../../src/model/threads.js';
+import type { Thread } from '../../../src/model/threads.js';
+import type { ThreadCounts } from '../../../src/model/types.js';
 
 // The rules of threads in one group, as thread.proto states them: no indexes, and every count from all messages.
 

@@ -15,11 +15,6 @@ export const encryptionChunk = async () => {
   return import('./encryption-chunk.js');
 };
 
-/** `Encryption.of` for code that must not import the library. Throws ClientError. */
-export async function encryptionOf(client: ChatClient): Promise<Encryption> {
-  return (await client.extend(({ encryption }) => encryption.layer())) as Encryption;
-}
-
 /** Loads nothing until an encrypted conversation turns up, or the user asks for encryption. */
 export const sessionKeys: SessionKeys = {
   open(client, accountId) {

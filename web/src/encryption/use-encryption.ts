@@ -8,7 +8,7 @@ import { sharedList, useLiveList } from '../session/use-live-list.js';
 import type { ListSource } from '../session/use-live-list.js';
 import { asClientError, reportFailure } from './encryption-failure.js';
 import { supportsEncryption } from './key-databases.js';
-import { encryptionOf } from './session-keys.js';
+import { encryptionOf } from './encryption-of.js';
 
 /** A device's keys end with its session. */
 const changed = ({ type }: ChatEvent) => type === 'encryptionChanged' || type === 'devicesChanged';

@@ -30,7 +30,7 @@ import type { LoginStorage } from './storage/login-storage.js';
 import { forgetShared } from '../browser/shared-content.js';
 import { askToReauthenticate } from './reauthentication.js';
 import { t } from '../i18n/translate.js';
-import { closeSharedLists } from './use-live-list.js';
+import { closeSharedLists } from './shared-lists.js';
 
 /** A login, and everything that the page needs for it. */
 export type OpenSession = {

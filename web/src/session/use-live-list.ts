@@ -6,6 +6,7 @@ import { t } from '../i18n/translate.js';
 import { readingProblem } from '../ui/feedback/error-text.js';
 import type { OpenSession } from './app.js';
 import { useSession } from './session-context.js';
+import { sharedLists } from './shared-lists.js';
 
 /** Describes a `LiveList`. Each object is another list, so declare it outside of the component, or memoize it. */
 export type ListSource<T> = Pick<LiveListOptions<T>, 'pause'> & {
@@ -22,7 +23,6 @@ export type ShownList<T> = LiveListSnapshot<T> & {
   readonly list: LiveList<T> | undefined;
 };
 
-const shared = new WeakMap<OpenSession['model'], Map<object, Pick<LiveList<unknown>, 'close'>>>();
 const nothing = {};
 const never = () => () => undefined;
 const none = () => nothing;
@@ -56,15 +56,10 @@ export function sharedList<T>(
   open: Pick<OpenSession, 'model' | 'session'>,
   source: ListSource<T>,
 ): LiveList<T> {
-  const lists = shared.get(open.model) ?? new Map<object, Pick<LiveList<unknown>, 'close'>>();
-  shared.set(open.model, lists);
+  const lists = sharedLists.get(open.model) ?? new Map<object, Pick<LiveList<unknown>, 'close'>>();
+  sharedLists.set(open.model, lists);
   if (!lists.has(source)) lists.set(source, startList(open, source));
   return lists.get(source) as LiveList<T>;
-}
-
-/** A session that only this device has ended gets no refusal, so its lists would retry forever. */
-export function closeSharedLists(model: OpenSession['model']): void {
-  for (const list of shared.get(model)?.values() ?? []) list.close();
 }
 
 function startList<T>(

@@ -1,7 +1,8 @@
 import type { Key, Store, Write } from '../../../storage/kv/store.js';
 import { readableBy } from '../../membership/direct-heads.js';
 import type { StoredMessage } from '../../message-log/message-log.js';
-import type { HeadRecord, MessageRecord } from '../../tables/tables.js';
+import type { HeadRecord } from '../../tables/tables.js';
+import type { MessageRecord } from '../../tables/message-record.js';
 import type { Append, LogOperation } from '../messages/message-operations.js';
 import type { ReferencedMessages } from '../messages/referenced-messages.js';
 import { readThreadBase } from '../threads/thread-base.js';

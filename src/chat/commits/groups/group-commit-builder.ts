@@ -22,7 +22,7 @@ import type {
 } from '../../tables/group-tables.js';
 import { isImported } from '../../tables/imported-id.js';
 import { isReadable } from '../../tables/readable-ranges.js';
-import type { MessageRecord } from '../../tables/tables.js';
+import type { MessageRecord } from '../../tables/message-record.js';
 import { tables } from '../../tables/tables.js';
 import {
   blockOf,

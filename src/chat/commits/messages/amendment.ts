@@ -1,5 +1,5 @@
 import type { Time } from '../../context/types.js';
-import type { MessageRecord } from '../../tables/tables.js';
+import type { MessageRecord } from '../../tables/message-record.js';
 
 /** What a member reports about a message. Only the feature knows its meaning. It can travel to another node as JSON. */
 export type AmendmentDetails = Readonly<Record<string, boolean | number | string>>;

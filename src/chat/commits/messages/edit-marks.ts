@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { EditBase } from '../../../model/edit-base.js';
 import { isEncrypted } from '../../../model/content/encryption.js';
-import type { MessageRecord } from '../../tables/tables.js';
+import type { MessageRecord } from '../../tables/message-record.js';
 
 /** A mark begins with this many characters of the edit id's hash; the rest comes from the text's hash. */
 const idLength = 12;

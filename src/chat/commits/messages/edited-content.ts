@@ -10,7 +10,7 @@ import {
 } from '../../message-log/message-content.js';
 import { isVoteKey, optionIdsOf, voteKey } from '../../message-log/votes.js';
 import type { AnnotationRecord } from '../../tables/change-tables.js';
-import type { MessageRecord } from '../../tables/tables.js';
+import type { MessageRecord } from '../../tables/message-record.js';
 import type { StoredContent, StoredPoll } from '../../tables/stored-content.js';
 import type { Edit } from './message-operations.js';
 

@@ -14,7 +14,7 @@ import { optionIdsOf } from '../../message-log/votes.js';
 import type { Writer } from '../../people/usernames.js';
 import { fileWrites } from '../../tables/attached-file.js';
 import { isImported } from '../../tables/imported-id.js';
-import type { MessageRecord } from '../../tables/tables.js';
+import type { MessageRecord } from '../../tables/message-record.js';
 import { tables } from '../../tables/tables.js';
 import type { AmendmentRule } from './amendment.js';
 import { isCurrentVersion, isSameEdit } from './edit-marks.js';

@@ -6,7 +6,7 @@ import type { StoredMessage } from '../../message-log/message-log.js';
 import { optionIdsOf } from '../../message-log/votes.js';
 import { fileErasures } from '../../tables/attached-file.js';
 import type { PinsRecord, AnnotationRecord, VersionRecord } from '../../tables/change-tables.js';
-import type { MessageRecord } from '../../tables/tables.js';
+import type { MessageRecord } from '../../tables/message-record.js';
 import { tables } from '../../tables/tables.js';
 import { alertKeys, urgentErasures } from './urgent-erasures.js';
 import { reactionName } from './referenced-messages.js';

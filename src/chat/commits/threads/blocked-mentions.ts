@@ -1,6 +1,6 @@
 import type { Store } from '../../../storage/kv/store.js';
 import type { MemberLookup } from '../../message-log/member-lookup.js';
-import type { MessageRecord } from '../../tables/tables.js';
+import type { MessageRecord } from '../../tables/message-record.js';
 import { tables } from '../../tables/tables.js';
 import { readAll } from '../../store-access/read-all.js';
 

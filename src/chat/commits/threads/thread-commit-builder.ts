@@ -8,7 +8,7 @@ import type { Reply } from '../../message-log/reply-rows.js';
 import type { MemberRecord } from '../../tables/group-tables.js';
 import { latestFirst } from '../../tables/latest-first.js';
 import { isReadable } from '../../tables/readable-ranges.js';
-import type { MessageRecord } from '../../tables/tables.js';
+import type { MessageRecord } from '../../tables/message-record.js';
 import { tables } from '../../tables/tables.js';
 import { noReplies, replyOf, tailLength, threadTables } from '../../tables/thread-tables.js';
 import type { ThreadRecord } from '../../tables/thread-tables.js';

@@ -1,7 +1,7 @@
 import { firstWords } from '../../../model/markup/plain-text.js';
 import { isVisible, validateTitle } from '../../people/profile-text.js';
 import { toFile } from '../../tables/attached-file.js';
-import type { MessageRecord } from '../../tables/tables.js';
+import type { MessageRecord } from '../../tables/message-record.js';
 
 /** Number of characters of a title that is taken from a text. */
 const takenLength = 60;

@@ -3,7 +3,7 @@ import { historyOf } from '../../../chat/tables/alert-tables.js';
 import { fileWrites } from '../../../chat/tables/attached-file.js';
 import type { PinsRecord } from '../../../chat/tables/change-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
-import type { MessageRecord } from '../../../chat/tables/tables.js';
+import type { MessageRecord } from '../../../chat/tables/message-record.js';
 import { storedContent } from '../../../export-format/content-field.js';
 import type { ContentField } from '../../../export-format/content-field.js';
 import type { ChangeLine } from '../../../export-format/export-line.js';

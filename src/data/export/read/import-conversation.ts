@@ -1,6 +1,6 @@
 import { emptyHead, encodeHead } from '../../../chat/membership/direct-heads.js';
 import { putMessage } from '../../../chat/message-log/message-log.js';
-import type { MessageRecord } from '../../../chat/tables/tables.js';
+import type { MessageRecord } from '../../../chat/tables/message-record.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { blocksOf } from '../../../export-format/block-line.js';
 import type { ConversationPart, LineOf } from '../../../export-format/export-line.js';

@@ -4,7 +4,7 @@ import { plainMessage, putMessage } from '../../../chat/message-log/message-log.
 import { foldUsername } from '../../../chat/people/username.js';
 import type { GroupHeadRecord } from '../../../chat/tables/group-tables.js';
 import { isImported } from '../../../chat/tables/imported-id.js';
-import type { MessageRecord } from '../../../chat/tables/tables.js';
+import type { MessageRecord } from '../../../chat/tables/message-record.js';
 import { tables } from '../../../chat/tables/tables.js';
 import {
   blockOf,

@@ -1,5 +1,5 @@
 import { latestFirst } from '../../../chat/tables/latest-first.js';
-import type { MessageRecord } from '../../../chat/tables/tables.js';
+import type { MessageRecord } from '../../../chat/tables/message-record.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { noReplies, replyOf, tailLength } from '../../../chat/tables/thread-tables.js';
 import type { ThreadRecord } from '../../../chat/tables/thread-tables.js';

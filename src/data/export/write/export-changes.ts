@@ -1,5 +1,5 @@
 import { isoTime } from '../../../chat/context/iso-time.js';
-import type { MessageRecord } from '../../../chat/tables/tables.js';
+import type { MessageRecord } from '../../../chat/tables/message-record.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { LegalHoldList, IsHeld } from '../../../chat/service/legal-hold-list.js';
 import { read, readRow } from '../../../chat/store-access/read-rows.js';

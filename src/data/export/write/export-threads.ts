@@ -1,6 +1,6 @@
 import { isoTime } from '../../../chat/context/iso-time.js';
 import { readAllPositions } from '../../../chat/message-log/thread-positions.js';
-import type { MessageRecord } from '../../../chat/tables/tables.js';
+import type { MessageRecord } from '../../../chat/tables/message-record.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
 import type { LineOf } from '../../../export-format/export-line.js';

@@ -11,7 +11,7 @@ import { plainMessage } from '../../../chat/message-log/message-log.js';
 import { foldUsername } from '../../../chat/people/username.js';
 import { readIn } from '../../../chat/tables/group-tables.js';
 import type { GroupEntryRecord, MemberRecord } from '../../../chat/tables/group-tables.js';
-import type { MessageRecord } from '../../../chat/tables/tables.js';
+import type { MessageRecord } from '../../../chat/tables/message-record.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { changeGroup } from '../../../chat/writer/change-group.js';
 import type { ConversationWriters } from '../../../chat/writer/conversation-writers.js';

@@ -8,7 +8,7 @@ import type { Transaction } from '../../../chat/store-access/transaction.js';
 import type { AttachedFile } from '../../../chat/tables/attached-file.js';
 import type { PinsRecord } from '../../../chat/tables/change-tables.js';
 import { importedId } from '../../../chat/tables/imported-id.js';
-import type { MessageRecord } from '../../../chat/tables/tables.js';
+import type { MessageRecord } from '../../../chat/tables/message-record.js';
 import { tables } from '../../../chat/tables/tables.js';
 
 /** A person of a request with the number that the conversation has for it. */

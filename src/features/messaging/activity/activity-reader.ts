@@ -14,7 +14,7 @@ import { shouldNotify } from '../notifications/content/reply-alerts.js';
 import { readIn } from '../../../chat/tables/group-tables.js';
 import { isImported } from '../../../chat/tables/imported-id.js';
 import { isReadable } from '../../../chat/tables/readable-ranges.js';
-import type { MessageRecord } from '../../../chat/tables/tables.js';
+import type { MessageRecord } from '../../../chat/tables/message-record.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { Place } from '../search/search-index.js';
 import type { ThreadReader, ThreadScope } from '../../../chat/threads/thread-reader.js';

@@ -5,7 +5,7 @@ import type { Amendment, AmendmentRule } from '../../../chat/commits/messages/am
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { contentIn, maxCallSeconds } from '../../../chat/message-log/message-content.js';
 import type { StoredCall } from '../../../chat/tables/stored-content.js';
-import type { MessageRecord } from '../../../chat/tables/tables.js';
+import type { MessageRecord } from '../../../chat/tables/message-record.js';
 
 /** Milliseconds for which an ended call can go on. The device that ended it may have lost sight of the others. */
 const endedGrace = 120_000;

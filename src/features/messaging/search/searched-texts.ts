@@ -1,6 +1,6 @@
 import type { Member } from '../../../chat/context/types.js';
 import { toMessage } from '../../../chat/message-log/to-message.js';
-import type { MessageRecord } from '../../../chat/tables/tables.js';
+import type { MessageRecord } from '../../../chat/tables/message-record.js';
 import { textsOf } from '../../../model/search/message-matcher.js';
 
 const anybody: Member = { accountId: '', username: '', deleted: false };

@@ -6,7 +6,7 @@ import type { GroupPeople } from '../../../chat/membership/group-people.js';
 import { directMembers } from '../../../chat/message-log/member-lookup.js';
 import { readMessages } from '../../../chat/message-log/message-log.js';
 import { foldUsername } from '../../../chat/people/username.js';
-import type { MessageRecord } from '../../../chat/tables/tables.js';
+import type { MessageRecord } from '../../../chat/tables/message-record.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { read } from '../../../chat/store-access/read-rows.js';
 import { moderationTables } from './tables.js';

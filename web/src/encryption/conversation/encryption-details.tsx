@@ -8,9 +8,9 @@ import { Button } from '../../ui/controls/button.js';
 import { Notice } from '../../ui/feedback/notice.js';
 import { useAction } from '../../ui/feedback/use-action.js';
 import { CheckIcon, EncryptedIcon } from '../../ui/icons/icons.js';
-import { encryptionOf } from '../session-keys.js';
+import { encryptionOf } from '../encryption-of.js';
 import { useEncryptionStatus } from '../use-encryption.js';
-import { VerifyDialog } from '../verify-dialog.js';
+import { VerifyScreen } from '../screens/verify-screen.js';
 import styles from './conversation.module.css';
 import { hasKeys } from './keys-needed.js';
 import { useMembers } from './use-members.js';
@@ -79,7 +79,7 @@ function MemberKeys({ conversationId }: EncryptionDetailsProps) {
         })}
       </ul>
       {verified !== undefined && (
-        <VerifyDialog
+        <VerifyScreen
           username={verified}
           onClose={() => {
             setVerified(undefined);

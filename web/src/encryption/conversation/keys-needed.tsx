@@ -2,7 +2,7 @@ import { useState } from 'react';
 import type { EncryptionStatus } from '../../../../src/client/encryption/encryption.js';
 import { t } from '../../i18n/translate.js';
 import { Button } from '../../ui/controls/button.js';
-import { KeysDialog } from '../keys-dialog.js';
+import { KeysScreen } from '../screens/keys-screen.js';
 import styles from './conversation.module.css';
 
 type KeysNeededProps = { readonly status: EncryptionStatus | 'unsupported' | undefined };
@@ -23,7 +23,7 @@ export function KeysNeeded({ status }: KeysNeededProps) {
           )}
         </div>
       )}
-      {isOpen && <KeysDialog onClose={() => setOpen(false)} />}
+      {isOpen && <KeysScreen onClose={() => setOpen(false)} />}
     </>
   );
 }

@@ -9,8 +9,8 @@ import { Button } from '../../ui/controls/button.js';
 import { useAction } from '../../ui/feedback/use-action.js';
 import { isolated } from '../../ui/text/bidi-isolate.js';
 import { asClientError } from '../encryption-failure.js';
-import { encryptionOf } from '../session-keys.js';
-import { VerifyDialog } from '../verify-dialog.js';
+import { encryptionOf } from '../encryption-of.js';
+import { VerifyScreen } from '../screens/verify-screen.js';
 import styles from './conversation.module.css';
 import { useMembers } from './use-members.js';
 
@@ -132,7 +132,7 @@ function Decision({ conversation: { id, group }, member, onDecided }: DecisionPr
         )}
       </div>
       {isVerifying && (
-        <VerifyDialog
+        <VerifyScreen
           username={username}
           onClose={() => {
             setVerifying(false);

@@ -5,7 +5,7 @@ import { go } from '../../navigation/route.js';
 import { useSession } from '../../session/session-context.js';
 import { asClientError } from '../encryption-failure.js';
 import { KeysDialog } from '../keys-dialog.js';
-import { encryptionOf } from '../session-keys.js';
+import { encryptionOf } from '../encryption-of.js';
 import { ownStatus, useEncryptionOverview } from '../use-encryption.js';
 import { useAdmission } from './use-admission.js';
 import type { Admission } from './use-admission.js';

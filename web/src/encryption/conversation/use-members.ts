@@ -4,7 +4,7 @@ import { useSession } from '../../session/session-context.js';
 import { sharedList, useLiveList } from '../../session/use-live-list.js';
 import type { ListSource, ShownList } from '../../session/use-live-list.js';
 import { asClientError } from '../encryption-failure.js';
-import { encryptionOf } from '../session-keys.js';
+import { encryptionOf } from '../encryption-of.js';
 
 const sources = new Map<string, ListSource<EncryptedMember>>();
 

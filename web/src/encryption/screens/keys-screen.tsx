@@ -6,12 +6,17 @@ import { useSession } from '../../session/session-context.js';
 import { Dialog } from '../../ui/layout/dialog.js';
 import { PaneLoading } from '../../ui/layout/pane-loading.js';
 import rows from '../../ui/styles/settings-row.module.css';
-import type { KeysDialogProps } from '../keys-dialog.js';
 import { useNewRecoveryKey } from '../new-recovery-key.js';
 import { StatusProblem } from '../status-problem.js';
 import { refreshEncryption, useEncryptionStatus } from '../use-encryption.js';
 import { NewKeyDialog } from './new-key-dialog.js';
 import { UnlockDialog } from './unlock-dialog.js';
+
+export type KeysDialogProps = {
+  readonly onClose: () => void;
+  /** Called after `onClose`, if this device has the keys and a new recovery key has been saved. */
+  readonly onReady?: (() => void) | undefined;
+};
 
 export function KeysScreen(props: KeysDialogProps) {
   return (

@@ -5,7 +5,7 @@ import { useAction } from '../../ui/feedback/use-action.js';
 import type { Action } from '../../ui/feedback/use-action.js';
 import { asClientError, reportFailure } from '../encryption-failure.js';
 import { showRecoveryKey } from '../new-recovery-key.js';
-import { encryptionOf } from '../session-keys.js';
+import { encryptionOf } from '../encryption-of.js';
 import { refreshEncryption } from '../use-encryption.js';
 
 type KeyAction = Omit<Action, 'run'> & {

@@ -11,11 +11,17 @@ import { PaneLoading } from '../../ui/layout/pane-loading.js';
 import choice from '../../ui/styles/choice.module.css';
 import { isolated } from '../../ui/text/bidi-isolate.js';
 import { asClientError } from '../encryption-failure.js';
-import { encryptionOf } from '../session-keys.js';
-import type { VerifyDialogProps } from '../verify-dialog.js';
+import { encryptionOf } from '../encryption-of.js';
 import { GroupedCode } from './grouped-code.js';
 import { WithKeys } from './keys-screen.js';
 import { useKeyAction } from './use-key-action.js';
+
+export type VerifyDialogProps = {
+  readonly username: string;
+  readonly onClose: () => void;
+  /** Called after `onClose` if the user has verified or accepted the keys. */
+  readonly onAccepted?: () => void;
+};
 
 export function VerifyScreen(props: VerifyDialogProps) {
   return (

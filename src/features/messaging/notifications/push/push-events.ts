@@ -2,7 +2,7 @@ import { isGroupId } from '../../../../chat/context/ids.js';
 import { newlyMentioned } from '../../../../chat/message-log/mention-rows.js';
 import { isImported } from '../../../../chat/tables/imported-id.js';
 import { tables } from '../../../../chat/tables/tables.js';
-import type { MessageRecord } from '../../../../chat/tables/tables.js';
+import type { MessageRecord } from '../../../../chat/tables/message-record.js';
 import { isEncryptedDirect } from '../../../../model/content/encryption.js';
 import type { Change, ChangeBatch } from '../../../../storage/kv/store.js';
 import { pushTables } from './push-tables.js';

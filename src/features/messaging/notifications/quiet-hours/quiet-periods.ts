@@ -1,5 +1,6 @@
 import type { Time } from '../../../../chat/context/types.js';
-import type { QuietPeriod, QuietRules } from '../../../../model/quiet/quiet-hours.js';
+import type { QuietRules } from '../../../../model/quiet/quiet-hours.js';
+import type { QuietPeriod } from '../../../../model/quiet/quiet-end.js';
 import { day } from '../../../../platform/time/durations.js';
 import { LocalTime } from './local-time.js';
 import type { HoursRecord, QuietRecord } from './quiet-tables.js';

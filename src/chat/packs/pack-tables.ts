@@ -51,7 +51,6 @@ const markRecord = defineRecord('mark of packs', {
 });
 
 /** Partition conversation: where the side rows of a pack are (side-index.ts). */
-export type IndexRecord = RecordOf<typeof indexRecord>;
 const indexRecord = defineRecord('index of a pack', {
   blocks: bytes,
   /** A Bloom filter of the rows' kinds with their prefixes. */

@@ -6,13 +6,11 @@ import { defineTable } from './table.js';
 const { text, number, time, listOf } = kinds;
 
 /** Partition user: a person whom the user blocks. The key has that person's account id. */
-export type BlockRecord = RecordOf<typeof blockRecord>;
 const blockRecord = defineRecord('block', { createTime: time });
 
 /**
  * Partition user: written with every change to the user's blocks. It stays after the last block has ended.
  */
-export type BlockingRecord = RecordOf<typeof blockingRecord>;
 const blockingRecord = defineRecord('count of blocks', {
   /** People who are blocked now. */
   count: number,

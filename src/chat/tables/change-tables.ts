@@ -16,7 +16,6 @@ const changeRecord = defineCompactRecord('deletion', {
 });
 
 /** Partition conversation: many entries of the change log. `numbers`, `revisions` and `seqs` are deltas. */
-export type MergedChangesRecord = RecordOf<typeof mergedChangesRecord>;
 const mergedChangesRecord = defineRecord('list of changes', {
   numbers: listOf(number),
   revisions: listOf(number),
@@ -50,11 +49,9 @@ export type VersionRecord = RecordOf<typeof version>;
 const version = defineRecord('earlier text', { text, time });
 
 /** Partition conversation: one person's reaction. `number`: the person's number in the conversation. */
-export type ReactionRecord = RecordOf<typeof reactionRecord>;
 const reactionRecord = defineRecord('reaction', { number });
 
 /** Partition conversation: the same reaction, in an index by account. */
-export type ReactedRecord = RecordOf<typeof reactedRecord>;
 const reactedRecord = defineRecord('own reaction', { order: number });
 
 /** Partition conversation: its pinned messages, who has pinned each, and when. */

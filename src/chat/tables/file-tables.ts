@@ -46,14 +46,11 @@ const chunkRecord = defineRecord('piece of a file', {
  * Partition file: a conversation that may have messages with the file. Written before the first of these
  * messages. Only the conversation's own rows say whether there are any.
  */
-export type FileUseRecord = RecordOf<typeof fileUseRecord>;
 const fileUseRecord = defineRecord('use of a file', { time });
 
 /** Partition conversation: the files of a message. The key counts down, so that the latest comes first. */
-export type FilesOfMessageRecord = RecordOf<typeof filesOfMessageRecord>;
 const filesOfMessageRecord = defineRecord('files of a message', { fileIds: listOf(text) });
 /** Partition conversation: a message with the file. The key names both. */
-export type MessageOfFileRecord = RecordOf<typeof messageOfFileRecord>;
 const messageOfFileRecord = defineRecord('message of a file', { seq: number });
 
 /** Stands for the service's emoji where a file is said to be used. Everybody can read their files. */

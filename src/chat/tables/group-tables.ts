@@ -181,7 +181,6 @@ const mentionRecord = defineRecord('mention', {
 /**
  * Partition handle: a reservation. The handle belongs to the group only if the group's record names it too.
  */
-export type HandleRecord = RecordOf<typeof handleRecord>;
 const handleRecord = defineRecord('handle', { groupId: text, time });
 
 export const groupTables = {

@@ -1,10 +1,8 @@
 import { keyIn } from './partitions.js';
 import { defineRecord, kinds } from './record.js';
-import type { RecordOf } from './record.js';
 import { defineTable } from './table.js';
 
 /** Partition user: the person's keywords as typed. It stays when the last one is removed, so that streams can catch up. */
-export type KeywordsRecord = RecordOf<typeof keywordsRecord>;
 const keywordsRecord = defineRecord('list of keywords', { words: kinds.listOf(kinds.text) });
 
 export const keywordTables = {

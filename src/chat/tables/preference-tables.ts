@@ -3,11 +3,9 @@ import type { Preferences } from '../../model/layout.js';
 import type { Entry } from '../../storage/kv/store.js';
 import { keyIn } from './partitions.js';
 import { defineRecord, kinds } from './record.js';
-import type { RecordOf } from './record.js';
 import { defineTable } from './table.js';
 
 /** Partition user. The row stays when the choice is withdrawn, so that other devices learn of that. */
-export type PreferencesRecord = RecordOf<typeof preferencesRecord>;
 const preferencesRecord = defineRecord('preferences', {
   /** '': the service's default. */
   layout: kinds.oneOf('', ...layoutNames),

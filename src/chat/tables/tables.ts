@@ -56,7 +56,6 @@ const entryRecord = defineCompactRecord('entry', {
 });
 
 /** Marks a message that the user has deleted for itself. `own`: the user sent it. */
-export type HiddenRecord = RecordOf<typeof hiddenRecord>;
 const hiddenRecord = defineRecord('hidden mark', { own: flag });
 
 /** The members of a direct conversation, in the order of `directMembers`. */

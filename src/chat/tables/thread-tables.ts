@@ -60,15 +60,12 @@ export type ActivityRecord = RecordOf<typeof activityRecord>;
 const activityRecord = defineRecord('activity of a thread', { root: number, seq: number });
 
 /** A member follows a thread. Only answers after `since` can be unread. */
-export type FollowRecord = RecordOf<typeof follow>;
 const follow = defineRecord('follower of a thread', { since: number });
 
 /** How far the user has read a thread. */
-export type PositionRecord = RecordOf<typeof positionRecord>;
 const positionRecord = defineRecord('position in a thread', { readSeq: number });
 
 /** The same for many threads. `roots`: as deltas. `distances`: from each root to its `readSeq`. */
-export type MergedPositionsRecord = RecordOf<typeof mergedPositionsRecord>;
 const mergedPositionsRecord = defineRecord('list of positions in threads', {
   roots: listOf(number),
   distances: listOf(number),

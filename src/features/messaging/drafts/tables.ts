@@ -1,15 +1,12 @@
 import { keyIn } from '../../../chat/tables/partitions.js';
 import { defineRecord, kinds } from '../../../chat/tables/record.js';
-import type { RecordOf } from '../../../chat/tables/record.js';
 import { defineTable } from '../../../chat/tables/table.js';
 import { draftEvent } from './encode-draft.js';
 
 const { text, number, time } = kinds;
 
-type DraftRecord = RecordOf<typeof draftRecord>;
 const draftRecord = defineRecord('draft', { text, version: number, saveTime: time });
 
-type HeadRecord = RecordOf<typeof headRecord>;
 const headRecord = defineRecord('count of drafts', {
   /** Number of the last change. It is also the version of the draft that was changed. */
   lastVersion: number,

@@ -1,15 +1,12 @@
 import { keyIn } from '../../../chat/tables/partitions.js';
 import { defineRecord, kinds, optionalSince } from '../../../chat/tables/record.js';
-import type { RecordOf } from '../../../chat/tables/record.js';
 import { defineTable } from '../../../chat/tables/table.js';
 
 const { number, flag } = kinds;
 
-type SumRecord = RecordOf<typeof sumRecord>;
 const sumRecord = defineRecord('space of files', { files: number, bytes: number });
 
 /** `leaving`: the file is about to be deleted, so `FileQuota.settle` must keep this row. */
-type OwnFileRecord = RecordOf<typeof ownFileRecord>;
 const ownFileRecord = defineRecord('own file', { size: number, leaving: optionalSince(2, flag) });
 
 /** The files themselves are in the core's tables, because messages refer to them and nodes copy their chunks. */

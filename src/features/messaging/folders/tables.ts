@@ -14,7 +14,6 @@ const folderRecord = defineRecord('folder', {
   order: number,
 });
 
-export type FolderEntryRecord = RecordOf<typeof folderEntryRecord>;
 const folderEntryRecord = defineRecord('entry of a folder', { folderId: text, conversationId: text });
 
 export const folderTables = {

@@ -1,18 +1,15 @@
 import { keyIn } from '../../../chat/tables/partitions.js';
 import { defineRecord, kinds } from '../../../chat/tables/record.js';
-import type { RecordOf } from '../../../chat/tables/record.js';
 import { defineTable } from '../../../chat/tables/table.js';
 
 const { number, time } = kinds;
 
-type SavedRecord = RecordOf<typeof savedRecord>;
 const savedRecord = defineRecord('saved message', {
   /** Increases with each saved message. */
   order: number,
   saveTime: time,
 });
 
-type HeadRecord = RecordOf<typeof headRecord>;
 const headRecord = defineRecord('count of saved messages', { count: number, lastOrder: number });
 
 export const savedTables = {

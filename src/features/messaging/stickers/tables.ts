@@ -1,17 +1,14 @@
 import { accountFileFields, isAttachedFile, toFile } from '../../../chat/tables/attached-file.js';
 import { keyIn } from '../../../chat/tables/partitions.js';
 import { defineRecord, kinds } from '../../../chat/tables/record.js';
-import type { RecordOf } from '../../../chat/tables/record.js';
 import { defineTable } from '../../../chat/tables/table.js';
 
-type StickerRecord = RecordOf<typeof stickerRecord>;
 const stickerRecord = defineRecord('sticker', {
   file: isAttachedFile,
   /** Higher for later ones. */
   order: kinds.number,
 });
 
-type HeadRecord = RecordOf<typeof headRecord>;
 const headRecord = defineRecord('head of stickers', {
   /** The stickers among the user's notes were taken over up to this message. */
   notesSeq: kinds.number,

@@ -1,6 +1,5 @@
 import { keyIn } from '../../../chat/tables/partitions.js';
 import { defineRecord, kinds, optionalSince } from '../../../chat/tables/record.js';
-import type { RecordOf } from '../../../chat/tables/record.js';
 import { defineTable } from '../../../chat/tables/table.js';
 import { timelineEntry } from '../../../chat/tables/timeline-records.js';
 import type { TimelinePosition } from '../../../chat/tables/timeline-records.js';
@@ -25,7 +24,6 @@ export type DrillResultRecord = Omit<DrillResult, 'deliveries' | 'encryption'> &
 };
 
 /** Per channel, how many of the warnings about this expiry are dealt with. */
-type ExpiryWarning = RecordOf<typeof expiryWarningRecord>;
 const expiryWarningRecord = defineRecord('expiry warning', {
   expireTime: time,
   pushed: number,

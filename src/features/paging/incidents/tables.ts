@@ -60,7 +60,6 @@ const markRecord = defineRecord('marked message of an incident', {
 });
 
 /** `time`: of the message. `number` stands for the alert in page tokens, which must not reveal its channel. */
-export type AttachedRecord = RecordOf<typeof attachedRecord>;
 const attachedRecord = defineRecord('alert of an incident', { time, by: number, number });
 
 export type ActiveRecord = RecordOf<typeof activeRecord>;

@@ -1,7 +1,6 @@
 import { isoTime } from '../../../chat/context/iso-time.js';
 import { keyIn } from '../../../chat/tables/partitions.js';
 import { defineRecord, kinds } from '../../../chat/tables/record.js';
-import type { RecordOf } from '../../../chat/tables/record.js';
 import { isRoster } from '../../../chat/tables/schedule-tables.js';
 import { defineTable } from '../../../chat/tables/table.js';
 import type { NoticeKind } from '../../../model/notice.js';
@@ -9,7 +8,6 @@ import type { NoticeKind } from '../../../model/notice.js';
 const { text, number, time, listOf, maybe } = kinds;
 
 /** The people whom a change has put on or taken off call, and the first instant that differs for each. */
-export type UntoldChange = RecordOf<typeof untoldChangeRecord>;
 const untoldChangeRecord = defineRecord('change of shifts', {
   accountIds: listOf(text),
   startTimes: listOf(time),

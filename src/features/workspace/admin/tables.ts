@@ -67,7 +67,6 @@ const orderRecord = defineRecord('order', {
 });
 
 /** The last known backup. */
-export type BackupRecord = RecordOf<typeof backupRecord>;
 const backupRecord = defineRecord('last backup', {
   /** The backup has the data as of this time. */
   time,

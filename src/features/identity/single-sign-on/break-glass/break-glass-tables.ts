@@ -17,7 +17,6 @@ const breakGlassGrantRecord = defineRecord('break-glass grant', {
 });
 
 /** The providers that one node has found down. */
-type OutageVote = RecordOf<typeof outageVoteRecord>;
 const outageVoteRecord = defineRecord('outage vote', { sources: listOf(text), time });
 
 export const breakGlassTables = {

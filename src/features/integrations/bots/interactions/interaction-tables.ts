@@ -18,7 +18,6 @@ export type PressRecord = Required<Omit<ButtonPress, 'username'>> & Expiring;
 export type EphemeralRecord = Required<EphemeralReply>;
 
 /** `commands` are for its home group, `sharedCommands` for all other conversations. */
-export type CommandsRecord = RecordOf<typeof commandsRecord>;
 const commandsRecord = defineRecord('commands of a bot', {
   commands: listOf(isCommand),
   sharedCommands: listOf(isCommand),

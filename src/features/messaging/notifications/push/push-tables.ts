@@ -25,7 +25,6 @@ const alertRecord = defineRecord('alert', {
 });
 
 /** How far the messages of the store have been handed over to push services. */
-export type PushPositionRecord = RecordOf<typeof pushPositionRecord>;
 const pushPositionRecord = defineRecord('position of push', {
   revision: number,
   /** The node that does this now; '': none. */

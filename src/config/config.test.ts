@@ -362,9 +362,7 @@ describe('readConfig', () => {
     ['UTF-8', Buffer.from(written)],
     ['UTF-8 with a mark', Buffer.from(`\uFEFF${written}`)],
     ['lines of Windows', Buffer.from(written.replaceAll('\n', '\r\n'))],
-    ['UTF-16', utf16(written)],
     ['UTF-16 with a mark', utf16(`\uFEFF${written}`)],
-    ['UTF-16, the other way round', utf16(written).swap16()],
     ['UTF-16 with a mark, the other way round', utf16(`\uFEFF${written}`).swap16()],
   ])('takes what people write, in %s', (_, bytes) => {
     expect(readConfig(fileWith(bytes), {})).toEqual({
@@ -380,6 +378,13 @@ describe('readConfig', () => {
   it('refuses another encoding, and names the line', () => {
     const read = () => readConfig(fileWith(Buffer.from(written, 'latin1')), {});
     expect(read).toThrow(/config\.json: line 6: the text is not encoded as UTF-8 or UTF-16\. Save the file/);
+  });
+
+  it('refuses UTF-16 without a mark', () => {
+    for (const bytes of [utf16(written), utf16(written).swap16()])
+      expect(() => readConfig(fileWith(bytes), {})).toThrow(
+        /config\.json: .* without a byte-order mark\. Save/,
+      );
   });
 
   const peers = { node1: 'localhost:9888', node2: '[::1]:9889' };

@@ -155,6 +155,19 @@ ID 1  TIME, in a direct message
     );
   });
 
+  it('names a table that Excel has saved in a code page, and says how to save it', async () => {
+    const { home, config, shell } = started();
+    const table = join(home, 'excel.csv');
+    await writeFile(table, 'Email;Name\r\njg@x.org;Jürgen Groß\r\n', 'latin1');
+    for (const [command, wanted] of [
+      [['import'], 2],
+      [['invite-email', '--file'], 1],
+    ] as const) {
+      const { status, err } = await shell.run(['admin', ...command, table, '--config', config]);
+      expect([status, err]).toEqual([wanted, expect.stringMatching(/excel\.csv: .*UTF-8.*"CSV UTF-8"/)]);
+    }
+  });
+
   it('creates accounts for everybody in a table, or for nobody, and can be repeated', async () => {
     const { home, config, server, shell } = started();
     const table = join(home, 'people.csv');

@@ -332,6 +332,11 @@ it.each([
   ['a text', Buffer.from('Dear all'), 'not_an_export'],
   ['another zip file', zipBytes({ 'photo.jpg': 'x' }), 'not_an_export'],
   ['a zip file without its end', zip.subarray(0, -30), 'unreadable'],
+  [
+    'a zip file with names in a code page',
+    zipBytes({ 'channels.json': [], 'büro/1.json': [] }, 'latin1'),
+    'unreadable',
+  ],
 ])('says what is wrong with %s, and deletes it', async (_, bytes, failure) => {
   const { upload, reaches, isEmpty } = await startWorkspace();
   await upload('a', bytes);

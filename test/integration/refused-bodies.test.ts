@@ -137,7 +137,7 @@ it('parses a large body only if there is a valid token in the request', async ()
   }
   expect(await post(`${responsePath}gone`, `{${padding}`)).toContain('expired_url');
   const event = { routing_key: token, event_action: 'trigger', payload: { severity: 'info' } };
-  expect(await post('/v2/enqueue', Buffer.from(JSON.stringify(event) + padding, 'utf16le'))).toContain(
-    'success',
-  );
+  expect(
+    await post('/v2/enqueue', Buffer.from(`\ufeff${JSON.stringify(event)}${padding}`, 'utf16le')),
+  ).toContain('success');
 });

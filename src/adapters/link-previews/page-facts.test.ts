@@ -44,7 +44,8 @@ it('reads the encodings that pages have', () => {
   );
   expect(title(Buffer.from('\ufeff<title>Käse</title>', 'utf16le'))).toBe('Käse');
   expect(title(Buffer.from('<title>Käse</title>'), 'text/html; charset=nonsense')).toBe('Käse');
-  expect(title(Buffer.from('<title>Grüße</title>', 'latin1'))).toBe('Grüße');
+  expect(title(Buffer.from('<title>Grüße</title>', 'latin1'))).toBe('');
+  expect(title(Buffer.from('<title>Hello</title>Grüße', 'latin1'))).toBe('Hello');
   expect(title(Buffer.from('<title>Käse</title>ä').subarray(0, -1))).toBe('Käse');
   for (const before of [
     '<script charset=iso-8859-1></script>',

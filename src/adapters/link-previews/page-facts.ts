@@ -50,8 +50,12 @@ export function pageFacts(bytes: Buffer, contentType: string): PageFacts {
   };
 }
 
-/** Without control characters, and without those that change the direction of the text around it. */
+/**
+ * Without control characters, and without those that change the direction of the text around it. Empty if the text is not
+ * valid in the page's encoding.
+ */
 function oneLine(text: string, most: number): string {
+  if (text.includes('\ufffd')) return '';
   const plain = text
     .slice(0, 10 * most)
     .toWellFormed()
@@ -67,20 +71,14 @@ function oneLine(text: string, most: number): string {
     : plain;
 }
 
-/** Decodes a page as browsers do: by the byte order mark, the header `content-type`, a tag of its head, or a guess. */
+/** Decodes a page as its byte order mark, the header `content-type` or a tag of its head says, or else as UTF-8. */
 function pageText(bytes: Buffer, contentType: string): string {
   const raw = bytes.toString('latin1');
   const marked = marks.find(([mark]) => raw.startsWith(mark))?.[1];
   const encoding = marked ?? known(charset.exec(contentType)?.[1]) ?? declared(raw);
   // The page may be cut off within a character. Without `stream`, some versions of Node.js also read windows-1252 as
   // ISO 8859-1, and lose its quotation marks.
-  const decode = (name: string, fatal = false) =>
-    new TextDecoder(name, { fatal }).decode(bytes, { stream: true });
-  try {
-    return decode(encoding ?? 'utf-8', encoding === undefined);
-  } catch {
-    return decode('windows-1252');
-  }
+  return new TextDecoder(encoding).decode(bytes, { stream: true });
 }
 
 function declared(raw: string): string | undefined {

@@ -1,5 +1,5 @@
 import { Decrypter, Encrypter } from 'age-encryption';
-import { decodeText } from '../../platform/text/decode-text.js';
+import { encodingOf } from '../../platform/text/decode-text.js';
 import { isAgeFile } from './age-file.js';
 import { RepositoryError } from './repository-error.js';
 
@@ -26,7 +26,9 @@ export function recipientProblem(text: string): string | undefined {
 /** The private keys in a key file. Other lines only matter if it has none. Throws BAD_KEY. */
 export function parseIdentities(bytes: Buffer): readonly string[] {
   if (isAgeFile(bytes)) throw badKey('is itself encrypted. Decrypt it first with age --decrypt.');
-  const lines = textOf(bytes)
+  // Keys are ASCII, so invalid bytes in comments do not matter.
+  const lines = new TextDecoder(encodingOf(bytes))
+    .decode(bytes)
     .split(/[\r\n]/)
     .map((line) => line.trim());
   const candidates = lines.flatMap((line) => /^AGE-SECRET-KEY-[^\s#]*/.exec(line.toUpperCase())?.[0] ?? []);
@@ -47,15 +49,6 @@ function isIdentity(text: string): boolean {
   } catch {
     // The library's message can quote the key.
     return false;
-  }
-}
-
-/** Keys are ASCII, so the encoding of comments does not matter. */
-function textOf(bytes: Buffer): string {
-  try {
-    return decodeText(bytes);
-  } catch {
-    return bytes.toString('latin1');
   }
 }
 

@@ -3,7 +3,7 @@ import { listText } from './list-text.js';
 import { readPeopleTable } from './people-table.js';
 
 function read(bytes: string | Buffer): readonly string[] {
-  const { text } = listText(Buffer.from(bytes));
+  const text = listText(Buffer.from(bytes));
   const table = readPeopleTable(text, ({ known }) => known > 1);
   return (table?.people ?? []).map(({ address, displayName, standing, guest }) =>
     `${address}|${displayName}|${standing}${guest ? '|guest' : ''}`.toLowerCase(),
@@ -83,8 +83,7 @@ const encodings: readonly ((text: string) => Buffer)[] = [
   (text) => Buffer.from(text),
   (text) => Buffer.from(`\ufeff${text}`),
   (text) => Buffer.from(`\ufeff${text}`, 'utf16le'),
-  (text) => Buffer.from(text, 'utf16le').swap16(),
-  (text) => Buffer.from(text, 'latin1'),
+  (text) => Buffer.from(`\ufeff${text}`, 'utf16le').swap16(),
 ];
 
 describe.each(Object.entries(exportsOf))('the export of %s', (_, lines) => {

@@ -59,7 +59,7 @@ export const AddressedPersonSchema: GenMessage<AddressedPerson> = /*@__PURE__*/
  */
 export type ReadAddressListRequest = Message<"holdfast.v1.ReadAddressListRequest"> & {
   /**
-   * Text in UTF-8, UTF-16 or Windows-1252.
+   * Text in UTF-8, or in UTF-16 with a byte order mark.
    *
    * @generated from field: bytes content = 1;
    */

@@ -82,7 +82,7 @@ export type ImportJob = Message<"holdfast.v1.ImportJob"> & {
    * Why the job failed:
    *
    * - "not_an_export": The file isn't a Slack or Mattermost export.
-   * - "unreadable": The export is damaged or incomplete.
+   * - "unreadable": The export is damaged or incomplete, or its text or file names aren't in UTF-8.
    * - "choices": The export can't be imported with these choices.
    * - "disk": The server couldn't write its temporary files.
    * - "memory": The export needs more memory than the server allows. Use `holdfast import`.

@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { Option } from 'commander';
 import type { Command } from 'commander';
+import { ClientError } from '../../../client/client-error.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { allPages } from '../../../client/rpc/all-pages.js';
 import {
@@ -15,6 +16,7 @@ import type {
   InviteeQuery,
   SkippedEntry,
 } from '../../../client/mail/invitation-client.js';
+import type { AddressList } from '../../../model/content/invitees.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { iso } from '../../json/iso-time.js';
 import { table } from '../../output/lines.js';
@@ -90,7 +92,7 @@ export function addInviteeCommands(admin: Command): void {
         if ([typed !== '', file !== undefined, waiting].filter(Boolean).length !== 1)
           throw new CliError(exitStatus.usage, 'Specify either addresses, --file or --waiting.');
         const calls = InvitationClient.of(client);
-        const list = await calls.readList(file === undefined ? Buffer.from(typed) : await readList(file));
+        const list = await (file === undefined ? calls.readList(Buffer.from(typed)) : readList(calls, file));
         noteIgnoredColumns(session.output, list.ignoredColumns);
         const unknown = list.skipped.flatMap(({ person, status = '' }) => (person ? { person, status } : []));
         const decisions = await decideStatuses(session, unknown, options);
@@ -182,17 +184,22 @@ export function addInviteeCommands(admin: Command): void {
     );
 }
 
-async function readList(file: string): Promise<Buffer> {
+async function readList(calls: InvitationClient, file: string): Promise<AddressList> {
   const bytes = await readFile(file).catch((cause: unknown) => {
     throw new CliError(exitStatus.usage, `Can't read ${printable(file)}: ${(cause as Error).message}`, {
       cause,
     });
   });
-  if (bytes.length <= invitationLimits.bytes) return bytes;
-  throw new CliError(
-    exitStatus.usage,
-    `${printable(file)} is larger than 1 MB. Split it, or remove unused columns.`,
-  );
+  if (bytes.length > invitationLimits.bytes)
+    throw new CliError(
+      exitStatus.usage,
+      `${printable(file)} is larger than 1 MB. Split it, or remove unused columns.`,
+    );
+  return calls.readList(bytes).catch((cause: unknown) => {
+    if (!(cause instanceof ClientError && cause.reason === 'ADDRESS_LIST_UNREADABLE')) throw cause;
+    const { message, reason } = cause;
+    throw new CliError(exitStatus.refused, `${printable(file)}: ${message} (${reason})`, { cause, reason });
+  });
 }
 
 async function unusedAccount(calls: InvitationClient, username: string): Promise<Invitee> {

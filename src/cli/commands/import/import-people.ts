@@ -62,11 +62,7 @@ export async function importTable(
 ): Promise<void> {
   const { admin: calls, session } = administrator;
   const { output } = session;
-  const { people: listed, ignored, hasMadeNames, guessed } = await readTable(file);
-  if (guessed !== undefined)
-    output.note(
-      `This file is not UTF-8, so it was read as Windows-1252. Check that this word from the file looks right: ${printable(guessed)}. If it doesn't, save the file as "CSV UTF-8".`,
-    );
+  const { people: listed, ignored, hasMadeNames } = await readTable(file);
   noteIgnoredColumns(output, ignored);
   if (hasMadeNames) output.note('Usernames are made from the part of each address before the @.');
   const { people, gone } = await withoutLeavers(administrator, file, listed, statusOptions);

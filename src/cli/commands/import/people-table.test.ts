@@ -49,12 +49,6 @@ it.each([
   expect(read(text)).toEqual(['ben|Ben Müller']);
 });
 
-it('reads a table that Excel has saved in western Europe, and shows how', () => {
-  const bytes = Buffer.from('Benutzername;Anzeigename\r\nben;Ben M\xfcller\r\n', 'latin1');
-  expect([read(bytes), readPeople(bytes).guessed]).toEqual([['ben|Ben Müller'], 'Müller']);
-  expect(readPeople(Buffer.from('username;name\nben;Ben Müller')).guessed).toBeUndefined();
-});
-
 it.each([
   'BENUTZERNAME;Vorname;Nachname;Rolle\nben;Ben;Müller;guest',
   'Nom d’utilisateur;Nom;Prénom;Rôle\nben;Müller;Ben;guest',
@@ -85,11 +79,16 @@ it('names the line of each person, and columns that it does not use', () => {
 it.each([
   ['name,role\nBen Miller,member\n', /no username column.* Benutzername, nom d’utilisateur,/],
   ['username,name\nben,Ben\ncat,"Cat\ndan,Dan\n', /^line \d: a quotation mark/],
-  // Russian in Windows-1251.
+  // As Excel saves "CSV" in western Europe, and in Russia.
+  [
+    Buffer.from('Benutzername;Anzeigename\r\nann;Ann\r\nben;Ben M\xfcller\r\n', 'latin1'),
+    /^line 3: the text is not encoded as .* "CSV UTF-8"\.$/,
+  ],
   [
     Buffer.from('username,name\nivan,\xc8\xe2\xe0\xed\n', 'latin1'),
     /^line 2: the text is not encoded as .* "CSV UTF-8"\.$/,
   ],
+  [Buffer.from('username\nben\n', 'utf16le'), /UTF-16 without a byte-order mark.* "CSV UTF-8"\.$/],
 ])('says what is wrong with %j', (text, message) => {
   expect(() => readPeople(Buffer.from(text))).toThrow(TableError);
   expect(() => readPeople(Buffer.from(text))).toThrow(message);

@@ -13,20 +13,18 @@ export type AccountList = {
   readonly ignored: PeopleTable['ignored'];
   /** Whether usernames were made from addresses. */
   readonly hasMadeNames: boolean;
-  /** As in `ListText`. */
-  readonly guessed?: string | undefined;
 };
 
 /** Reads a table of people, or a file with nothing but one username on each line. Throws TableError. */
 export function readPeople(bytes: Buffer): AccountList {
-  const { text, guessed } = listText(bytes);
+  const text = listText(bytes);
   const table =
     // In a row with an address, "User" is a role.
     readPeopleTable(
       text,
       ({ columns, cells }) => columns.username.length > 0 && !cells.join('').includes('@'),
     ) ?? readPeopleTable(text, ({ columns }) => columns.address.length > 0 && text.includes('@'));
-  if (!table) return { people: plainList(text), ignored: [], hasMadeNames: false, guessed };
+  if (!table) return { people: plainList(text), ignored: [], hasMadeNames: false };
   requireAligned(table);
   const hasUsernames = table.columns.username.length > 0;
   const people = table.people.map(({ line, displayName, password, standing, status, ...row }) => {
@@ -37,7 +35,7 @@ export function readPeople(bytes: Buffer): AccountList {
     return { line, username, address, displayName, role, password, standing, status };
   });
   const hasMadeNames = people.some(({ username }, i) => username !== table.people[i]?.username);
-  return { people, ignored: table.ignored, hasMadeNames, guessed };
+  return { people, ignored: table.ignored, hasMadeNames };
 }
 
 /** A separator in a name or a password would move the other cells to the wrong columns. */

@@ -121,7 +121,7 @@ function failIfUnmatched(report: ImportReport): void {
       details: { unmatched },
       hint:
         report.program === 'Slack'
-          ? 'Import the zip file as Slack made it, or rename each folder after its channel and import again.'
+          ? 'Unzipping or zipping again can garble folder names. Import the zip file as Slack made it, or rename each folder after its channel and import again.'
           : 'Export again with --include-archived-channels, and import that export.',
     },
   );

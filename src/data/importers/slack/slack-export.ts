@@ -20,7 +20,7 @@ import type { Source, SourceChannel, SourceSink } from '../source/source.js';
 import { normalized } from '../../../platform/text/normalized.js';
 import { Authors } from './slack-authors.js';
 import { readSlackEmoji } from './slack-emoji.js';
-import { channelFinder, isFileComments } from './slack-folders.js';
+import { channelsByFolder, isFileComments } from './slack-folders.js';
 import { withoutRaw } from './raw-elements.js';
 import { isUnsupported, omittedParts, readSlackMessage, timeIn, unknownInMessage } from './slack-message.js';
 import type { SlackSurroundings } from './slack-message.js';
@@ -136,12 +136,12 @@ async function readDays(
       return match ? [[match[1] ?? match[2], root + path] as const] : [];
     }),
   );
-  const channelOf = channelFinder(listed);
+  const channels = channelsByFolder(listed);
   const days = paths.filter((path) => dayFile.test(path)).sort();
   const folders = new Map<string, Listed | undefined>();
   for (const [done, path] of days.entries()) {
     const folder = path.slice(0, path.lastIndexOf('/'));
-    const found = channelOf(folder);
+    const found = channels.get(folder);
     folders.set(folder, found);
     const around: SlackSurroundings = {
       authorOf: (message) => authors.of(message),

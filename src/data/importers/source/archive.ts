@@ -1,8 +1,7 @@
 import { createReadStream, readFileSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join, sep } from 'node:path';
 import { whyUnreadable } from '../../../platform/text/why-unreadable.js';
-import { withNames } from './file-names.js';
-import type { Stored } from './file-names.js';
+import { decodeName, listFiles } from './file-names.js';
 import { SourceError } from './source-error.js';
 
 /**
@@ -37,28 +36,24 @@ export async function openSingle(path: string): Promise<Archive> {
   const beside = ['data/', 'exported_emoji/'].filter((name) =>
     statSync(join(folder, name.slice(0, -1)), { throwIfNoEntry: false })?.isDirectory(),
   );
-  return folderArchive(folder, beside, [Buffer.from(basename(path)).toString('latin1')]);
+  return folderArchive(folder, beside, [basename(path)]);
 }
 
-/** Does not follow links. Names have one character for each byte, because they can be in any encoding. */
-async function folderArchive(root: string, folders: string[], files: string[]): Promise<Archive> {
-  const pathOf = (name: string) => Buffer.concat([Buffer.from(root + sep), Buffer.from(name, 'latin1')]);
-  const shown = (name: string) => Buffer.from(name, 'latin1').toString();
+/** Does not follow links. */
+function folderArchive(root: string, folders: string[], paths: string[]): Archive {
   const links: string[] = [];
   // The list grows while it is read.
   for (const folder of folders) {
-    const list = () => readdirSync(pathOf(folder), { withFileTypes: true, encoding: 'buffer' });
-    for (const entry of reading(list, shown(folder))) {
-      const name = folder + entry.name.toString('latin1');
-      if (entry.isDirectory()) folders.push(`${name}/`);
-      else if (entry.isFile()) files.push(name);
-      else links.push(shown(name));
+    const list = () => readdirSync(root + sep + folder, { withFileTypes: true, encoding: 'buffer' });
+    for (const entry of reading(list, folder)) {
+      const path = decodeName(Buffer.concat([Buffer.from(folder), entry.name]));
+      if (entry.isDirectory()) folders.push(`${path}/`);
+      else if (entry.isFile()) paths.push(path);
+      else links.push(path);
     }
   }
-  return withNames(
-    files.map((name): Stored<string> => [name, name]),
-    (listing) => new FolderArchive(listing.files, [...links, ...listing.passedOver], pathOf),
-  );
+  const { files, passedOver } = listFiles(paths.map((path) => [path, path]));
+  return new FolderArchive(root, files, [...links, ...passedOver]);
 }
 
 class FolderArchive implements Archive {
@@ -66,9 +61,9 @@ class FolderArchive implements Archive {
 
   /** `paths`: the names on the disk. */
   constructor(
+    private readonly root: string,
     private readonly paths: ReadonlyMap<string, string>,
     readonly passedOver: readonly string[],
-    private readonly locate: (path: string) => Buffer,
   ) {
     this.names = [...paths.keys()];
   }
@@ -94,10 +89,10 @@ class FolderArchive implements Archive {
     // Nothing stays open.
   }
 
-  private pathOf(name: string): Buffer {
+  private pathOf(name: string): string {
     const path = this.paths.get(name);
     if (path === undefined) throw new Error(`${name} is not in the export`);
-    return this.locate(path);
+    return this.root + sep + path;
   }
 }
 

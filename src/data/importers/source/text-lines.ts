@@ -1,4 +1,5 @@
-import { encodingOf } from '../../../platform/text/decode-text.js';
+import { strictDecoder } from '../../../platform/text/decode-text.js';
+import { at } from './json-values.js';
 import { SourceError } from './source-error.js';
 
 /** A message with all its answers is one line. */
@@ -22,7 +23,7 @@ export async function* textLines(
     }
   };
   for await (const chunk of chunks) {
-    decoder ??= new TextDecoder(encodingOf(chunk), { fatal: true });
+    decoder ??= at('line 1', () => strictDecoder(chunk));
     bytes += chunk.length;
     // JSON has neither of these characters in its texts. A '\r' at the end is white space to it.
     const lines = decode(chunk).split(/\r\n|\n|\r(?!$)/);

@@ -4,8 +4,8 @@ import { crc32, createInflateRaw, inflateRawSync } from 'node:zlib';
 import { RandomAccessReader, fromRandomAccessReaderPromise } from 'yauzl';
 import { maxRead, tooLarge } from './archive.js';
 import type { Archive } from './archive.js';
-import { withNames } from './file-names.js';
-import type { Stored } from './file-names.js';
+import { decodeName, listFiles } from './file-names.js';
+import type { Listing } from './file-names.js';
 import { SourceError } from './source-error.js';
 
 // Years of a team are hundreds of thousands of small files. So yauzl reads only the directory, of which five numbers are kept
@@ -31,10 +31,8 @@ const blockBytes = 1 << 20;
 export async function openZip(path: string): Promise<Archive> {
   const fd = openSync(path, 'r');
   try {
-    return await withNames(
-      await readDirectory(fd),
-      ({ files, passedOver }) => new ZipArchive(path, fd, files, passedOver),
-    );
+    const { files, passedOver } = await readDirectory(fd);
+    return new ZipArchive(path, fd, files, passedOver);
   } catch (cause) {
     closeSync(fd);
     if (cause instanceof SourceError) throw cause;
@@ -42,18 +40,17 @@ export async function openZip(path: string): Promise<Archive> {
   }
 }
 
-async function readDirectory(fd: number): Promise<readonly Stored<Entry>[]> {
+async function readDirectory(fd: number): Promise<Listing<Entry>> {
   const options = { decodeStrings: false, autoClose: false };
   const zip = await fromRandomAccessReaderPromise(new BlockReader(fd), fstatSync(fd).size, options);
-  const entries: Stored<Entry>[] = [];
+  const entries: [string, Entry][] = [];
   for await (const entry of zip.eachEntry()) {
     const { data } = entry.extraFields.find(({ id }) => id === unicodePath.id) ?? {};
     const isCurrent =
       data &&
       data.length > unicodePath.name &&
       data.readUInt32LE(unicodePath.crc) === crc32(entry.fileNameRaw);
-    const bytes = isCurrent ? data.subarray(unicodePath.name) : entry.fileNameRaw;
-    const name = bytes.toString();
+    const name = decodeName(isCurrent ? data.subarray(unicodePath.name) : entry.fileNameRaw);
     if (name.endsWith('/')) continue;
     const method = entry.compressionMethod;
     if (entry.isEncrypted() || (method !== stored && method !== deflated))
@@ -61,17 +58,14 @@ async function readDirectory(fd: number): Promise<readonly Stored<Entry>[]> {
         `${name}: is encrypted or uses an unsupported compression method. Extract the zip file, and import the folder instead.`,
       );
     const { relativeOffsetOfLocalHeader: offset, compressedSize: packed, uncompressedSize: size } = entry;
-    entries.push([
-      bytes.toString('latin1'),
-      { offset, packed, size, crc: entry.crc32, deflated: method === deflated },
-    ]);
+    entries.push([name, { offset, packed, size, crc: entry.crc32, deflated: method === deflated }]);
   }
   // macOS counts the entries of a zip file only up to 65,535, and then begins again. yauzl's types are wrong about the cursor.
   if (readAt(fd, Number(zip.readEntryCursor), directoryEntry.length).equals(directoryEntry))
     throw new SourceError(
       'contains more files than its index reports. Extract the zip file, and import the folder instead.',
     );
-  return entries;
+  return listFiles(entries);
 }
 
 /** Answers the many small reads of the directory from one large one. */

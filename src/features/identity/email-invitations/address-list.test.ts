@@ -43,9 +43,14 @@ describe('a table', () => {
   it.each([
     ['UTF-8 with a byte-order mark', Buffer.from(`\ufeff${table}`)],
     ['UTF-16', Buffer.from(`\ufeff${table.replaceAll(';', '\t')}`, 'utf16le')],
-    ['Windows-1252', Buffer.from(table, 'latin1')],
     ['rows above the titles', Buffer.from(`sep=;\nStaff 2026\n\n${table}`)],
   ])('in %s', (_, bytes) => expect(read(bytes)).toEqual(['j@x.org|Jürgen Groß']));
+
+  it.each(['latin1', 'utf16le'] as const)('is refused in %s, which the file does not declare', (encoding) => {
+    expect(() => read(Buffer.from(table, encoding))).toThrow(
+      expect.objectContaining({ reason: 'ADDRESS_LIST_UNREADABLE' }),
+    );
+  });
 
   it("reads Slack's member list, and skips those who have left", () => {
     const rows = [

@@ -31,7 +31,7 @@ const maxShownLength = 120;
 /** Throws ADDRESS_LIST_UNREADABLE, ADDRESS_LIST_MALFORMED or ADDRESS_LIST_TOO_LONG. */
 export function readAddressList(bytes: Buffer): AddressList {
   if (bytes.length > invitationLimits.bytes) throw new ChatError(invitationReasons.ADDRESS_LIST_TOO_LONG);
-  const text = orRefuse(invitationReasons.ADDRESS_LIST_UNREADABLE, () => tidy(listText(bytes).text))
+  const text = orRefuse(invitationReasons.ADDRESS_LIST_UNREADABLE, () => tidy(listText(bytes)))
     // Copying from a web page or a mail program adds invisible characters.
     .replaceAll(/[\p{Bidi_Control}\u200b\u2060\ufeff]/gu, '');
   requireFewer(text.trimEnd(), /\n/, maxLines);

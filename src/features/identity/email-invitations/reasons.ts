@@ -3,7 +3,7 @@ import { defineReasons } from '../../../chat/errors/chat-error.js';
 export const invitationReasons = defineReasons({
   ADDRESS_LIST_UNREADABLE: [
     'INVALID_ARGUMENT',
-    'This file can\'t be read as text. In your spreadsheet app, save it as "CSV UTF-8" and try again.',
+    'This file isn\'t UTF-8 text. In your spreadsheet app, save it as "CSV UTF-8" and try again.',
   ],
   ADDRESS_LIST_MALFORMED: [
     'INVALID_ARGUMENT',

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 const names = `
   bed-tools bench build-web bundle-program catalogues check-page-size check
   cluster conda-node debian-archive debian-shell debian-tool docs/api/json-schema
-  docs/api/openapi docs/api/public-api docs/api/reference docs/config-keys docs/generate docs/generated-files
+  docs/api/openapi docs/api/public-api docs/api/reference docs/generate docs/generated-files
   docs/markdown docs/regions docs/source docs/tables/audit-actions docs/tables/chat-limits
   docs/tables/commands docs/tables/configuration docs/tables/error-reasons docs/tables/exit-statuses
   docs/tables/metrics docs/tables/terminal-keys docs/tables/web-shortcuts fast-spreads fuzz import-rules

@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { z } from 'zod';
 import { ConfigError } from './config-file.js';
 import type { ConfigFile } from './config-file.js';
-import { bare, filled, section } from './config-values.js';
+import { bare, filled, section, trimmed } from './config-values.js';
 
 export type AcmeConfig = {
   /** The host of `url`. */
@@ -23,10 +23,21 @@ const directoryForm = 'must be a URL that starts with https://';
 
 export const acmeSchema = section(
   {
-    directory: filled.trim().refine(isHttps, { error: directoryForm }).optional(),
-    email: z.email({ error: 'must be an email address' }).optional(),
-    ca: filled.optional(),
-    http_port: bare(z.int(portForm).min(1, portForm).max(65_535, portForm)).default(80),
+    directory: trimmed.refine(isHttps, { error: directoryForm }).optional().meta({
+      description: "URL of the CA's ACME directory",
+      fallback: "`HOLDFAST_ACME_DIRECTORY`, or Let's Encrypt",
+    }),
+    email: z
+      .email({ error: 'must be an email address' })
+      .optional()
+      .describe('contact email address to register with the CA'),
+    ca: filled.optional().meta({
+      description: 'PEM file with the CA certificate for verifying the ACME server itself',
+      fallback: 'the CAs that Node.js trusts',
+    }),
+    http_port: bare(z.int(portForm).min(1, portForm).max(65_535, portForm))
+      .default(80)
+      .describe('port for ACME challenges and redirects to HTTPS. Traffic to port 80 must reach it'),
   },
   'must be an object, such as {} or {"email": "…"}',
 );

@@ -1,5 +1,5 @@
 import type { ConfigFile } from './config-file.js';
-import { filled } from './config-values.js';
+import { filled, trimmed } from './config-values.js';
 import { findSecret } from './secret-file.js';
 
 /** Both URLs are secrets, so no message may contain them. */
@@ -12,9 +12,17 @@ export type AlertConfig = {
 
 /** Top-level keys of the configuration file. */
 export const alertKeys = {
-  alert_webhook: filled.trim().optional(),
+  alert_webhook: trimmed
+    .optional()
+    .describe(
+      'URL that receives [outage alerts](outage-alerts.md#add-a-webhook). Variable: `HOLDFAST_ALERT_WEBHOOK`',
+    ),
   alert_webhook_file: filled.optional(),
-  heartbeat_url: filled.trim().optional(),
+  heartbeat_url: trimmed
+    .optional()
+    .describe(
+      'URL that is [requested every minute](outage-alerts.md#set-up-a-heartbeat) while messages can be saved. Variable: `HOLDFAST_HEARTBEAT_URL`',
+    ),
   heartbeat_url_file: filled.optional(),
 };
 

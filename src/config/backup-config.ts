@@ -41,26 +41,38 @@ function count(min: number): z.ZodType<number> {
 
 const backupSection = section(
   {
-    folder: filled.optional(),
-    s3: section(bucketFields, bucketForm).optional(),
+    folder: filled
+      .optional()
+      .describe('folder for backups, created if it is missing. It must be outside `server_data`'),
+    s3: section(bucketFields('backup'), bucketForm)
+      .optional()
+      .describe('store backups in a [bucket](scheduled-backups.md#a-bucket) instead of `folder`'),
     recipients: z
       .array(z.string(recipientForm).trim().refine(isAgeRecipient, recipientForm), recipientsForm)
       .min(1, recipientsForm)
-      .max(20, recipientsForm),
-    interval_hours: bare(z.number(hoursForm).min(0.001, hoursForm).max(168, hoursForm)).default(24),
+      .max(20, recipientsForm)
+      .describe(
+        'age public keys to encrypt backups to. Any one of the matching private keys can decrypt them',
+      ),
+    interval_hours: bare(z.number(hoursForm).min(0.001, hoursForm).max(168, hoursForm))
+      .default(24)
+      .describe('hours between backups, from 0.001 to 168'),
     time_utc: z
       .string(timeForm)
       .regex(/^([01]?\d|2[0-3]):[0-5]\d$/, timeForm)
-      .default('03:00'),
+      .default('03:00')
+      .describe('time of day that the schedule is aligned to'),
     keep: section(
       {
-        last: count(1).default(3),
-        daily: count(0).default(7),
-        weekly: count(0).default(4),
-        monthly: count(0).default(0),
+        last: count(1).default(3).describe('number of most recent backups to keep'),
+        daily: count(0).default(7).describe('keep one backup per day (the last) for this many days'),
+        weekly: count(0).default(4).describe('keep one backup per week for this many weeks'),
+        monthly: count(0).default(0).describe('keep one backup per month for this many months'),
       },
       'must be an object with one or more of "last", "daily", "weekly" and "monthly"',
-    ).prefault({}),
+    )
+      .prefault({})
+      .meta({ description: '[which backups to keep](scheduled-backups.md#rotation)', fallback: 'see below' }),
   },
   'must be {"folder": "…", "recipients": ["age1…"]}, or false',
 );

@@ -1,5 +1,4 @@
-import { z } from 'zod';
-import { bare, section } from './config-values.js';
+import { flag, section } from './config-values.js';
 import { proxiesSchema } from './limits-config.js';
 
 export type BotsConfig = {
@@ -11,8 +10,14 @@ export type BotsConfig = {
 
 export const botsSchema = section(
   {
-    outgoing: bare(z.boolean({ error: 'must be true or false' })).default(true),
-    allowed_addresses: proxiesSchema.default([]),
+    outgoing: flag
+      .default(true)
+      .describe('allow [outgoing webhooks](../api/bots.md#outgoing-webhooks) and slash commands'),
+    allowed_addresses: proxiesSchema
+      .default([])
+      .describe(
+        'private addresses or networks that outgoing webhooks may connect to, even without TLS. Every channel owner can then send requests to those addresses',
+      ),
   },
   'must be a JSON object',
 );

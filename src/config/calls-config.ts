@@ -1,28 +1,35 @@
 import { z } from 'zod';
 import type { CallOptions } from '../features/messaging/calls/calls.js';
 import type { ConfigFile } from './config-file.js';
-import { bare, filled, section } from './config-values.js';
+import { filled, flag, section, trimmed } from './config-values.js';
 import { findSecret } from './secret-file.js';
 
-const flag = bare(z.boolean({ error: 'must be true or false' }));
 const secretVariable = 'HOLDFAST_TURN_SECRET';
 
 /** Browsers refuse all servers if the URL of one is malformed (RFC 7064, RFC 7065). */
 function urls(scheme: 'stun' | 'turn') {
   const transport = scheme === 'turn' ? String.raw`(\?transport=(udp|tcp))?` : '';
   const form = new RegExp(String.raw`^${scheme}s?:([\w.-]+|\[[\da-fA-F:.]+\])(:\d{1,5})?${transport}$`);
-  const url = filled.trim().regex(form, { error: `must be a URL such as ${scheme}:HOST:3478` });
+  const url = trimmed.regex(form, { error: `must be a URL such as ${scheme}:HOST:3478` });
   return z.array(url, { error: 'must be a list of URLs' }).default([]);
 }
 
 export const callsSchema = section(
   {
-    enabled: flag.default(true),
-    stun: urls('stun'),
-    turn: urls('turn'),
-    turn_secret: filled.optional(),
+    enabled: flag.default(true).describe('allow calls'),
+    stun: urls('stun').describe('STUN servers, which tell a device its public address'),
+    turn: urls('turn').describe(
+      'TURN servers, which relay audio and video when devices cannot connect directly',
+    ),
+    turn_secret: filled
+      .optional()
+      .describe(
+        "the TURN servers' shared secret (in coturn: `use-auth-secret` and `static-auth-secret`). Variable: `HOLDFAST_TURN_SECRET`",
+      ),
     turn_secret_file: filled.optional(),
-    relay_only: flag.default(false),
+    relay_only: flag
+      .default(false)
+      .describe("relay every call, so that participants cannot see each other's IP addresses"),
   },
   'must be a JSON object',
 );

@@ -31,9 +31,12 @@ export const filled = z
     error: 'contains an invalid character. Write each backslash twice, as in "C:\\\\folder".',
   });
 
+export const trimmed = filled.trim();
+
+export const flag = bare(z.boolean({ error: 'must be true or false' }));
+
 /** A URL of the page. */
-export const webAddress = filled
-  .trim()
+export const webAddress = trimmed
   .refine((text) => /^https?:\/\/./.test(text) && URL.canParse(text), {
     error: ({ input }) => `must be a URL such as http://HOST:PORT, not "${String(input)}"`,
     abort: true,

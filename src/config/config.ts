@@ -21,7 +21,7 @@ import type { BotsConfig } from './bots-config.js';
 import { callsSchema, readCalls } from './calls-config.js';
 import { ConfigError, ConfigFile } from './config-file.js';
 import type { KeyPath } from './config-file.js';
-import { bare, filled, isOrigin, section, webAddress } from './config-values.js';
+import { bare, filled, flag, isOrigin, section, trimmed, webAddress } from './config-values.js';
 import { defaultWebPort } from './default-web-port.js';
 import { dnsSchema, readDns } from './dns-config.js';
 import type { DnsConfig } from './dns-config.js';
@@ -146,7 +146,6 @@ const largestQuota = 8 * 1_024 * 1_024 * 1_024;
 
 const portForm = { error: 'must be a whole number from 0 to 65535' };
 const port = bare(z.int(portForm).min(0, portForm).max(65_535, portForm));
-const flag = bare(z.boolean({ error: 'must be true or false' }));
 const raftAddress = z
   .string({ error: 'must be HOST:PORT' })
   .regex(/^(\[[0-9a-fA-F:.]+\]|[^\s:[\]]+):\d{1,5}$/, { error: 'must be HOST:PORT' })
@@ -155,7 +154,10 @@ const raftAddress = z
   });
 const nodeName = z.string({ error: 'must be a string' }).refine(isNodeId, { error: nodeIdProblem });
 const node = section(
-  { id: nodeName, address: raftAddress },
+  {
+    id: nodeName.describe("the node's name in the cluster"),
+    address: raftAddress.describe("the node's Raft address, as `HOST:PORT`"),
+  },
   'must be {"id": "alpha", "address": "alpha.example:9888"}',
 );
 const peers = z.record(nodeName, raftAddress, {
@@ -164,14 +166,22 @@ const peers = z.record(nodeName, raftAddress, {
       ? "is not a valid node ID. Use only letters, digits, '.', '_' and '-'."
       : 'must specify a Raft address for each node, such as {"node1": "host:9888", …}',
 });
-const clientAddress = filled
-  .trim()
-  .refine((text) => /:\d{1,5}$/.test(text) && isOrigin(`http://${text.replace(/^https?:\/\//, '')}`), {
+const clientAddress = trimmed.refine(
+  (text) => /:\d{1,5}$/.test(text) && isOrigin(`http://${text.replace(/^https?:\/\//, '')}`),
+  {
     error: ({ input }) => `must be HOST:PORT, not "${String(input)}"`,
-  });
+  },
+);
 const addresses = z.array(clientAddress, { error: 'must be a list of addresses' });
 const tls = section(
-  { cert: filled, key: filled, ca: filled.optional() },
+  {
+    cert: filled.describe("PEM file with the server's certificate, followed by any intermediates"),
+    key: filled.describe("PEM file with the certificate's private key, without a passphrase"),
+    ca: filled.optional().meta({
+      description: "PEM file of the certificate authority (CA) that signs the nodes' certificates",
+      fallback: 'required in a cluster',
+    }),
+  },
   'must specify the certificate files, as in {"cert": "…", "key": "…", "ca": "…"}',
 );
 
@@ -182,61 +192,164 @@ const retention = section(
         .number({ error: 'must be a number of days' })
         .positive({ error: 'must be more than 0' })
         .max(36_500, { error: 'must be at most 36500' }),
-    ).optional(),
+    )
+      .optional()
+      .describe('delete messages older than this'),
     max_messages: bare(
       z.int({ error: 'must be a whole number of messages' }).min(1, { error: 'must be at least 1' }),
-    ).optional(),
+    )
+      .optional()
+      .describe('keep only this many of the newest messages in each conversation'),
   },
   'must be an object with "max_age_days", "max_messages" or both',
 );
 
-/** Each key needs a description in scripts/docs/config-keys.js, for the manual. */
+/**
+ * The manual's tables list these keys in this order. Each key needs a description in Markdown, with links relative to
+ * docs/admin. `KEY_file` shares the description of `KEY`. `fallback` says what applies if the schema has no default.
+ */
 export const fileSchema = section(
   {
-    url: webAddress.transform((text) => new URL(text).origin).optional(),
-    refuse_when_cut_off: flag.optional(),
-    dns: dnsSchema.optional(),
-    host: filled.trim().default('localhost'),
-    port: port.default(8_888),
-    web_port: port.default(8_080),
-    server_data: filled.default('server_data'),
-    node: node.optional(),
-    distributed_mode: flag.optional(),
-    peers: peers.optional(),
-    site: siteSchema.optional(),
-    peer_port: port.optional(),
-    raft_host: filled.trim().optional(),
-    etcd_program: filled.optional(),
+    host: trimmed
+      .default('localhost')
+      .describe(
+        'address to listen on. With `0.0.0.0` or `::`, clients get the host name, a name from `tls`, or the address of a node in a cluster with `url`',
+      ),
+    port: port.default(8_888).describe('gRPC port. Use 0 to pick a free port'),
+    web_port: port.default(8_080).describe('web port. Use 0 to pick a free port'),
+    server_data: filled
+      .default('server_data')
+      .describe(
+        'data folder, created if it is missing. In a cluster, each node uses a subfolder named after its node ID',
+      ),
+    url: webAddress
+      .transform((text) => new URL(text).origin)
+      .optional()
+      .meta({
+        description: "the workspace's [public URL](public-url.md), without a path",
+        fallback: "each node's own address",
+      }),
+    refuse_when_cut_off: flag.optional().meta({
+      description:
+        'whether a [node that cannot reach a majority](public-url.md#a-node-that-is-cut-off), or only partly works, closes its web port',
+      fallback: 'depends on the DNS records of `url`',
+    }),
+    dns: dnsSchema.optional().meta({
+      description: '`true`, or [settings](configuration.md#dns): the nodes answer DNS for the host of `url`',
+      fallback: 'off',
+    }),
+    server_addresses: addresses
+      .default([])
+      .describe(
+        'gRPC addresses to announce to clients, as `HOST:PORT`. If empty, the nodes announce their own addresses',
+      ),
+    web_addresses: z
+      .array(webAddress, { error: 'must be a list of URLs' })
+      .default([])
+      .describe(
+        'web addresses to announce to clients, as URLs without a path. If empty, the nodes announce their own addresses',
+      ),
+    acme: acmeSchema.optional().meta({
+      description: '[public certificates](tls.md#public-certificates) for `url`, renewed automatically',
+      fallback: 'off',
+    }),
+    tls: tls.optional().meta({
+      description: '[certificates](tls.md#certificates) for client connections and for traffic between nodes',
+      fallback: 'no encryption',
+    }),
+    raft_tls: tls.optional().meta({
+      description: 'separate certificates for the ports that are only used between nodes',
+      fallback: 'same as `tls`',
+    }),
+    insecure: flag
+      .default(false)
+      .describe('allow unencrypted connections on addresses that other machines can reach'),
+    trusted_proxies: proxiesSchema
+      .default([])
+      .describe(
+        'addresses or networks (`10.0.0.0/8`) of trusted [proxies](tls.md#reverse-proxy). Their `X-Forwarded-For` header is honored on both ports',
+      ),
+    distributed_mode: flag.optional().meta({
+      description: 'run as a node in a [cluster](cluster.md). Required if `peers` is set',
+      fallback: '`false`',
+    }),
+    node: node
+      .optional()
+      .describe(
+        "[this node's ID and address](configuration.md#node), written by `init` or `join`. Replaces `peers`",
+      ),
+    peers: peers.optional().describe('the Raft address of every node, by node ID'),
+    raft_host: trimmed
+      .optional()
+      .meta({ description: 'address that the Raft port listens on', fallback: 'the host in `peers`' }),
+    peer_port: port.optional().meta({
+      description: 'port for files and other requests [between nodes](cluster.md#between-the-nodes)',
+      fallback: '9889 with `node`, otherwise same as `port`',
+    }),
+    site: siteSchema
+      .optional()
+      .describe(
+        "this node's [site](cluster.md#sites), or a map from node IDs to sites. A name has up to 63 letters, digits, `.`, `_` and `-`, and is not case-sensitive",
+      ),
+    etcd_program: filled
+      .optional()
+      .meta({ description: 'path to the [etcd](install.md#etcd) binary', fallback: 'found automatically' }),
     store_quota_bytes: bare(
       z
         .int({ error: 'must be a whole number of bytes' })
         .min(smallestQuota, { error: `must be at least ${smallestQuota}` })
         .max(largestQuota, { error: `must be at most ${largestQuota}` }),
-    ).default(largestQuota),
-    retention: retention.default({}),
-    server_addresses: addresses.default([]),
-    web_addresses: z.array(webAddress, { error: 'must be a list of URLs' }).default([]),
-    acme: acmeSchema.optional(),
-    tls: tls.optional(),
-    raft_tls: tls.optional(),
-    insecure: flag.default(false),
-    limits: limitsSchema.default(defaultLimits),
-    files: filesSchema.prefault({}),
-    backup: backupSchema.optional(),
-    packing: packingSchema.optional(),
-    search: flag.default(true),
-    await_restore: flag.optional(),
-    push: pushSchema.prefault({}),
-    bots: botsSchema.optional(),
-    calls: callsSchema.optional(),
-    link_previews: previewsSchema.optional(),
-    outgoing_proxy: proxySchema.optional(),
-    mail: mailSchema.optional(),
-    paging: pagingSchema.optional(),
+    )
+      .default(largestQuota)
+      .describe("[maximum size](storage.md#space) of a node's database, from 16 MiB to 8 GiB"),
+    await_restore: flag.optional().meta({
+      description:
+        'never serve an empty database. A cluster node waits for a [restore](backup.md#restore) or import, and a single server refuses to start',
+      fallback: '`false`',
+    }),
+    files: filesSchema.prefault({}).describe('[upload limits and S3 storage](file-storage.md)'),
+    backup: backupSchema.optional().meta({
+      description: '[scheduled backups](scheduled-backups.md), or `false` for none',
+      fallback: '[daily snapshots](daily-snapshots.md)',
+    }),
+    search: flag
+      .default(true)
+      .describe('turn on search on this server and maintain a [search index](storage.md#search-index)'),
+    retention: retention
+      .default({})
+      .meta({ description: '[how long messages are kept](storage.md#retention)', fallback: 'forever' }),
+    packing: packingSchema
+      .optional()
+      .meta({ description: '[compression of old messages](storage.md#packing)', fallback: 'on' }),
+    limits: limitsSchema
+      .default(defaultLimits)
+      .describe('[rate and connection limits](configuration.md#limits)'),
+    sign_in: signInSchema
+      .optional()
+      .meta({ description: '[OpenID Connect](sign-in.md) and [LDAP](ldap.md)', fallback: 'local accounts' }),
+    push: pushSchema
+      .prefault({})
+      .meta({ description: '[push notifications](notifications.md#push-notifications)', fallback: 'on' }),
+    mail: mailSchema.optional().meta({
+      description: 'the [mail server](notifications.md#in-the-configuration-file)',
+      fallback: 'the one set in the browser',
+    }),
+    paging: pagingSchema.optional().meta({
+      description: '[ntfy, Pushover, SMS and calls](paging.md) for urgent messages',
+      fallback: 'the ones set in the browser',
+    }),
     ...alertKeys,
     ...metricsKeys,
-    sign_in: signInSchema.optional(),
-    trusted_proxies: proxiesSchema.default([]),
+    calls: callsSchema.optional().meta({ description: '[voice and video calls](calls.md)', fallback: 'on' }),
+    link_previews: previewsSchema
+      .optional()
+      .meta({ description: '[link previews](configuration.md#link-previews)', fallback: 'off' }),
+    outgoing_proxy: proxySchema
+      .optional()
+      .describe('[a proxy for requests to outside services](configuration.md#outgoing-proxy)'),
+    bots: botsSchema
+      .optional()
+      .meta({ description: '[outgoing requests from bots](configuration.md#bots)', fallback: 'on' }),
   },
   'must be a JSON object',
 );
@@ -443,7 +556,8 @@ function isPort(text: string): boolean {
 }
 
 function parseFile(source: ConfigFile): z.infer<typeof fileSchema> {
-  const parsed = fileSchema.safeParse(source.content);
+  // Compiling a parser takes longer than parsing one file.
+  const parsed = fileSchema.safeParse(source.content, { jitless: true });
   if (parsed.success) return parsed.data;
   const { path, message } = firstProblem(parsed.error.issues, []);
   const missing = valueAt(source.content, path) === undefined && message.startsWith('must ');

@@ -4,7 +4,7 @@ import { parseAddress } from '../cluster/etcd-supervisor/peers.js';
 import type { Address } from '../cluster/etcd-supervisor/peers.js';
 import { isDomainName } from './acme-config.js';
 import type { ConfigFile } from './config-file.js';
-import { bare, filled, section } from './config-values.js';
+import { bare, section, trimmed } from './config-values.js';
 
 export type DnsConfig = {
   /** The host of `url`, in lower case and without a final dot. */
@@ -27,8 +27,7 @@ const maxZoneLength = 189;
 const portForm = { error: 'must be a whole number from 0 to 65535' };
 const listForm = { error: 'must be a list of IP addresses, such as ["203.0.113.7", "2001:db8::7"]' };
 
-const ipAddress = filled
-  .trim()
+const ipAddress = trimmed
   .refine((text) => isIP(text) !== 0 && !text.includes('%'), {
     error: ({ input }) => `must be an IP address without a port or brackets, not "${String(input)}"`,
     abort: true,
@@ -41,8 +40,7 @@ const publicAddress = ipAddress.refine(
   { error: ({ input }) => `must be an address that visitors can connect to, not "${String(input)}"` },
 );
 
-const resolverAddress = filled
-  .trim()
+const resolverAddress = trimmed
   .transform((text) => (isIP(text) === 0 ? parseAddress(text) : { host: text, port: 53 }))
   .refine((address) => isIP(address?.host ?? '') !== 0, {
     error: 'must be an IP address with an optional port, such as "192.0.2.53" or "192.0.2.53:5353"',
@@ -50,14 +48,27 @@ const resolverAddress = filled
 
 const settings = section(
   {
-    port: bare(z.int(portForm).min(0, portForm).max(65_535, portForm)).default(53),
-    listen: z.array(ipAddress, listForm).min(1, listForm).optional(),
+    port: bare(z.int(portForm).min(0, portForm).max(65_535, portForm))
+      .default(53)
+      .describe('port for DNS, over UDP and TCP. Traffic to port 53 must reach it'),
+    listen: z.array(ipAddress, listForm).min(1, listForm).optional().meta({
+      description: 'IP addresses to answer DNS on',
+      fallback: "the machine's addresses, beside a local resolver",
+    }),
     addresses: z
       .array(publicAddress, listForm)
       .min(1, listForm)
       .max(maxNodeAddresses, { error: `must have at most ${maxNodeAddresses} addresses` })
-      .optional(),
-    resolver: resolverAddress.optional(),
+      .optional()
+      .meta({
+        description: "this node's public IPv4 and IPv6 addresses, at most 4. Set them behind NAT",
+        fallback: 'detected',
+      }),
+    resolver: resolverAddress.optional().meta({
+      description:
+        'IP address of the resolver for [checking the delegation](dns.md#check-the-delegation), with an optional port',
+      fallback: "the machine's resolver",
+    }),
   },
   'must be true, false or an object, such as {"addresses": ["203.0.113.7"]}',
 );

@@ -2,8 +2,9 @@ import { z } from 'zod';
 import type { FileLimits } from '../features/messaging/files/file-options.js';
 import type { S3Settings } from '../storage/blobs/s3/s3-settings.js';
 import type { ConfigFile } from './config-file.js';
-import { bare, filled, section } from './config-values.js';
+import { bare, flag, section, trimmed } from './config-values.js';
 import { credentialFields, isEndpoint, readCredentials } from './s3-credentials-config.js';
+import type { Owner } from './s3-credentials-config.js';
 
 /** A bucket for the content of files. */
 export type S3Config = S3Settings & {
@@ -27,31 +28,52 @@ const bytes = (most: number) =>
       .max(most, { error: `must be at most ${most}` }),
   );
 
-const flag = bare(z.boolean({ error: 'must be true or false' }));
-
-export const bucketFields = {
-  endpoint: filled.trim().refine(isEndpoint, {
-    error: 'must be the URL of an S3-compatible service, such as https://s3.example',
-  }),
-  bucket: filled.trim().regex(/^[A-Za-z0-9][A-Za-z0-9._-]{2,62}$/, { error: 'must be the name of a bucket' }),
-  region: filled.trim().default('us-east-1'),
-  ...credentialFields,
+export const bucketFields = (owner: Owner) => ({
+  endpoint: trimmed
+    .refine(isEndpoint, {
+      error: 'must be the URL of an S3-compatible service, such as https://s3.example',
+    })
+    .describe('URL of the S3 service. Using `http://` for another machine requires `"insecure": true`'),
+  bucket: trimmed
+    .regex(/^[A-Za-z0-9][A-Za-z0-9._-]{2,62}$/, { error: 'must be the name of a bucket' })
+    .describe('name of an existing bucket'),
+  region: trimmed.default('us-east-1').describe("the bucket's region"),
+  ...credentialFields(owner),
   prefix: z
     .string({ error: 'must be a string' })
     .trim()
     .regex(/^([A-Za-z0-9._-]+\/?)*$/, { error: "can only contain letters, digits, '.', '_', '-' and '/'" })
-    .default(''),
-  path_style: flag.default(true),
-};
+    .default('')
+    .describe(
+      owner === 'files'
+        ? 'prefix for all object names, such as `chat/`'
+        : 'folder in the bucket, such as `backups/`',
+    ),
+  path_style: flag
+    .default(true)
+    .describe('use `https://s3.example/chat/…` rather than `https://chat.s3.example/…`'),
+});
 export const bucketForm = 'must describe a bucket, as in {"endpoint": "…", "bucket": "…", …}';
 
-const s3Schema = section({ ...bucketFields, retire: flag.default(false) }, bucketForm);
+const s3Schema = section(
+  {
+    ...bucketFields('files'),
+    retire: flag.default(false).describe("move all files from the bucket back to the nodes' disks"),
+  },
+  bucketForm,
+);
 
 export const filesSchema = section(
   {
-    max_file_bytes: bytes(largest).default(100 * mebibyte),
-    max_person_bytes: bytes(Number.MAX_SAFE_INTEGER).default(10_240 * mebibyte),
-    s3: s3Schema.optional(),
+    max_file_bytes: bytes(largest)
+      .default(100 * mebibyte)
+      .describe('maximum size of a file, up to 2 GiB'),
+    max_person_bytes: bytes(Number.MAX_SAFE_INTEGER)
+      .default(10_240 * mebibyte)
+      .describe("maximum total size of one person's uploads"),
+    s3: s3Schema
+      .optional()
+      .meta({ description: 'an [S3 bucket](file-storage.md#s3-storage)', fallback: "the nodes' disks" }),
   },
   'must be a JSON object',
 );

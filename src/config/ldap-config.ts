@@ -2,40 +2,50 @@ import { resolve } from 'node:path';
 import { z } from 'zod';
 import type { LdapSettings } from '../adapters/ldap/ldap-settings.js';
 import type { ConfigFile } from './config-file.js';
-import { bare, filled, section } from './config-values.js';
+import { filled, flag, section, trimmed } from './config-values.js';
 import { maxLeaversSchema, readMaxLeavers } from './max-leavers.js';
 import { findSecret } from './secret-file.js';
 
-const attribute = filled
-  .trim()
-  .regex(/^[A-Za-z][A-Za-z0-9-]*$/, { error: 'must be the name of an attribute' });
+const attribute = trimmed.regex(/^[A-Za-z][A-Za-z0-9-]*$/, { error: 'must be the name of an attribute' });
 
 export const ldapSchema = section(
   {
-    name: filled.trim().default('LDAP'),
-    url: filled
-      .trim()
-      .refine(isDirectory, { error: 'must be ldaps://HOST or ldap://HOST, with an optional port' }),
-    tls: z.enum(['starttls', 'none'], { error: 'must be "starttls" or "none"' }).default('starttls'),
-    ca: filled.optional(),
-    bind_dn: filled.optional(),
-    password: filled.optional(),
+    name: trimmed.default('LDAP').describe("the directory's name in the audit log"),
+    url: trimmed
+      .refine(isDirectory, { error: 'must be ldaps://HOST or ldap://HOST, with an optional port' })
+      .describe('`ldaps://HOST` or `ldap://HOST`, with an optional port'),
+    tls: z
+      .enum(['starttls', 'none'], { error: 'must be "starttls" or "none"' })
+      .default('starttls')
+      .describe('encryption for `ldap://` URLs: `starttls`, or `none` for a directory on this machine'),
+    ca: filled.optional().meta({
+      description: "PEM file with the CA that signed the directory's certificate",
+      fallback: 'the CAs that Node.js trusts',
+    }),
+    bind_dn: filled.optional().meta({
+      description: 'service account used for searches. It only needs read access to the attributes below',
+      fallback: 'anonymous',
+    }),
+    password: filled
+      .optional()
+      .describe("the service account's password. Variable: `HOLDFAST_LDAP_PASSWORD`"),
     password_file: filled.optional(),
-    base: filled,
-    filter: filled
-      .trim()
+    base: filled.describe('base DN to search for people'),
+    filter: trimmed
       .refine(isFilter, { error: 'must be a filter, such as (objectClass=inetOrgPerson)' })
-      .default('(objectClass=person)'),
+      .default('(objectClass=person)')
+      .describe('LDAP filter for who may sign in. Accounts that no longer match are disabled'),
     attributes: section(
       {
-        username: attribute.default('uid'),
-        display_name: attribute.default('displayName'),
-        id: attribute.default('entryUUID'),
-        groups: attribute.default('memberOf'),
+        username: attribute.default('uid').describe('the username that people sign in with'),
+        display_name: attribute.default('displayName').describe('the display name that others see'),
+        id: attribute.default('entryUUID').describe('an identifier that never changes'),
+        groups: attribute.default('memberOf').describe('the groups that the person belongs to'),
       },
       'must be an object of attribute names, such as {"username": "uid", …}',
-    ).prefault({}),
-    group_base: filled.optional(),
+    )
+      .prefault({})
+      .meta({ description: 'attribute names', fallback: 'see below' }),
     groups: z
       .record(
         z.string(),
@@ -44,9 +54,8 @@ export const ldapSchema = section(
             role: z
               .enum(['owner', 'administrator'], { error: 'must be "owner" or "administrator"' })
               .optional(),
-            group: filled.trim().optional(),
-            team: filled
-              .trim()
+            group: trimmed.optional(),
+            team: trimmed
               .regex(/^@?[A-Za-z0-9._-]{1,32}$/, { error: 'must be the name of a team, such as "@oncall"' })
               .optional(),
           },
@@ -57,9 +66,19 @@ export const ldapSchema = section(
             'must map directory groups to roles, channels or teams, as in {"cn=admins,dc=example": {"role": "administrator"}, …}',
         },
       )
-      .default({}),
-    new_accounts: bare(z.boolean({ error: 'must be true or false' })).default(true),
-    max_leavers: maxLeaversSchema,
+      .default({})
+      .describe(
+        'maps each directory group to a `role` (`administrator` or `owner`), a channel (`group`, by its handle), a [`team`](teams.md#from-ldap-or-oidc), or a combination. Name the group by its DN. For a team only, a `cn` is enough',
+      ),
+    group_base: filled
+      .optional()
+      .describe(
+        "base DN to search for groups by member. Use it if people's entries do not list their groups",
+      ),
+    new_accounts: flag.default(true).describe('create an account when someone first signs in'),
+    max_leavers: maxLeaversSchema.describe(
+      'maximum number of people who lose the same thing at once. `false` confirms a [mass removal](sign-in.md#mass-removals)',
+    ),
   },
   'must describe an LDAP directory, as in {"url": "ldaps://…", "base": "…", …}',
 );

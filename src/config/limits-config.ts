@@ -21,23 +21,33 @@ const countOr = (most: number) =>
 
 export const limitsSchema = section(
   {
-    account_creations: rateOr(100, 10),
-    failed_logins: rateOr(100, 10),
-    calls: rateOr(1_000, 12_000),
-    sends: rateOr(500, 6_000),
-    sent_bytes: rateOr(32 * 1_024 * 1_024, 2 * 1_024 * 1_024),
-    group_additions: rateOr(2_000, 600),
-    session_streams: countOr(50),
-    streams: countOr(10_000),
-    address_connections: countOr(1_000),
-    connections: countOr(10_000),
-    overload_delay_ms: countOr(200),
+    account_creations: rateOr(100, 10).describe('new accounts per IP address (per /64 network for IPv6)'),
+    failed_logins: rateOr(100, 10).describe('failed sign-ins per IP address'),
+    calls: rateOr(1_000, 12_000).describe('API requests per session'),
+    sends: rateOr(500, 6_000).describe('messages per session'),
+    sent_bytes: rateOr(32 * 1_024 * 1_024, 2 * 1_024 * 1_024).describe('bytes of message text per account'),
+    group_additions: rateOr(2_000, 600).describe(
+      'people that one account adds to channels, including adding itself',
+    ),
+    session_streams: countOr(50).describe(
+      'open subscriptions per session. Each account is also limited to 100 per node',
+    ),
+    streams: countOr(10_000).describe('open subscriptions per node'),
+    address_connections: countOr(1_000).describe(
+      'connections per IP address, across both ports. Trusted proxies are exempt',
+    ),
+    connections: countOr(10_000).describe('connections per node'),
+    overload_delay_ms: countOr(200).describe(
+      'a node starts to [shed load](sizing.md#past-the-limit) when most requests are delayed by this long',
+    ),
     slow_reader_seconds: bare(
       z
         .number({ error: 'must be a number of seconds' })
         .min(1, { error: 'must be at least 1' })
         .max(3_600, { error: 'must be at most 3600' }),
-    ).default(30),
+    )
+      .default(30)
+      .describe('disconnect a subscriber that has stopped reading for this long'),
   },
   'must be a JSON object',
 ).transform((given): LimitsConfig => ({
@@ -56,7 +66,7 @@ export const limitsSchema = section(
 }));
 
 /** The limits of an empty configuration. */
-export const defaultLimits: LimitsConfig = limitsSchema.parse({});
+export const defaultLimits: LimitsConfig = limitsSchema.parse({}, { jitless: true });
 
 const proxyForm = 'must be an address or a network, such as 10.0.0.7 or 10.0.0.0/8';
 

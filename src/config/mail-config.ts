@@ -5,7 +5,7 @@ import { defaultAwayHours } from '../features/messaging/notifications/email/mail
 import type { OAuth2Settings } from '../features/messaging/notifications/email/mail-service.js';
 import { isLoopbackHost, isTokenUrl, usualMailPorts } from '../model/content/mail-server.js';
 import type { ConfigFile } from './config-file.js';
-import { bare, filled, section, webAddress } from './config-values.js';
+import { bare, filled, section, trimmed, webAddress } from './config-values.js';
 import { findSecret } from './secret-file.js';
 
 export type MailConfig = SmtpSettings & {
@@ -22,39 +22,63 @@ type Environment = Readonly<Record<string, string | undefined>>;
 
 const oauth2Schema = section(
   {
-    token_url: filled.trim().refine(isTokenUrl, { error: 'must be an https URL' }),
-    client_id: filled.trim(),
-    client_secret: filled.optional(),
+    token_url: trimmed
+      .refine(isTokenUrl, { error: 'must be an https URL' })
+      .describe('URL of the token endpoint. It must use `https` unless it is on this machine'),
+    client_id: trimmed.describe("the application's client ID"),
+    client_secret: filled
+      .optional()
+      .describe("the application's client secret. Variable: `HOLDFAST_MAIL_CLIENT_SECRET`"),
     client_secret_file: filled.optional(),
-    refresh_token: filled.optional(),
+    refresh_token: filled
+      .optional()
+      .describe(
+        "the mailbox's refresh token. If it is not set, Holdfast uses the client credentials grant. Variable: `HOLDFAST_MAIL_REFRESH_TOKEN`",
+      ),
     refresh_token_file: filled.optional(),
-    scope: filled.trim().optional(),
+    scope: trimmed.optional().describe('the scope to request'),
   },
   'must be {"token_url": "…", "client_id": "…", …}',
 );
 
 export const mailSchema = section(
   {
-    host: filled.trim(),
-    port: bare(z.int(portForm).min(1, portForm).max(65_535, portForm)).optional(),
+    host: trimmed.describe('host name of the SMTP server. DNS takes precedence over `/etc/hosts`'),
+    port: bare(z.int(portForm).min(1, portForm).max(65_535, portForm))
+      .optional()
+      .meta({ description: 'port of the SMTP server', fallback: '587; 465 with `tls`, 25 with `none`' }),
     tls: z
       .enum(['starttls', 'tls', 'none'], { error: 'must be "starttls", "tls" or "none"' })
-      .default('starttls'),
-    user: filled.optional(),
-    password: filled.optional(),
+      .default('starttls')
+      .describe('`starttls` (never falls back to plain text), `tls`, or `none` for a server on this machine'),
+    user: filled.optional().describe('SMTP username'),
+    password: filled.optional().describe('SMTP password. Variable: `HOLDFAST_MAIL_PASSWORD`'),
     password_file: filled.optional(),
-    oauth2: oauth2Schema.optional(),
-    digests_per_minute: bare(z.int(countForm).min(1, countForm)).optional(),
-    from: filled.trim().refine(isSender, {
-      error: 'must be an email address, such as chat@example.org or Holdfast <chat@example.org>',
-    }),
+    oauth2: oauth2Schema
+      .optional()
+      .describe('authenticate with [OAuth2](notifications.md#oauth2) instead of a password'),
+    from: trimmed
+      .refine(isSender, {
+        error: 'must be an email address, such as chat@example.org or Holdfast <chat@example.org>',
+      })
+      .describe('sender address. Bounces go to this address, and Holdfast does not read them'),
     after_hours: bare(
       z
         .number({ error: 'must be a number of hours' })
         .positive({ error: 'must be more than 0' })
         .max(720, { error: 'must be at most 720' }),
-    ).default(defaultAwayHours),
-    page: webAddress.optional(),
+    )
+      .default(defaultAwayHours)
+      .describe('hours until a person is considered away, up to 720'),
+    digests_per_minute: bare(z.int(countForm).min(1, countForm)).optional().meta({
+      description:
+        'emails a minute before unread-message emails and invitations wait. The default suits Exchange Online',
+      fallback: '`25`',
+    }),
+    page: webAddress.optional().meta({
+      description: 'URL for links in emails, without a path. Choose one that always leads to a running node',
+      fallback: '`url` if it is set. Otherwise the first web address, with two more as fallbacks',
+    }),
   },
   'must specify a mail server and a sender, as in {"host": "…", "from": "…", …}',
 );

@@ -1,5 +1,5 @@
 import type { ConfigFile } from './config-file.js';
-import { filled } from './config-values.js';
+import { filled, trimmed } from './config-values.js';
 import { findSecret } from './secret-file.js';
 
 /** Guesses are not limited, so the length has to protect the token. */
@@ -7,7 +7,11 @@ const tokenForm = /^[\x21-\x7e]{16,}$/;
 
 /** Top-level keys of the configuration file. */
 export const metricsKeys = {
-  metrics_token: filled.trim().optional(),
+  metrics_token: trimmed
+    .optional()
+    .describe(
+      'bearer token that [Prometheus](monitoring.md#prometheus) sends to read `/metrics`. Variable: `HOLDFAST_METRICS_TOKEN`',
+    ),
   metrics_token_file: filled.optional(),
 };
 

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import type { z } from 'zod';
 import type {
   NtfySettings,
   PagingSettings,
@@ -14,23 +14,24 @@ import {
   usualProviderUrls,
 } from '../model/content/provider-setup.js';
 import type { ConfigFile } from './config-file.js';
-import { bare, filled, section, webAddress } from './config-values.js';
+import { filled, flag, section, trimmed, webAddress } from './config-values.js';
 import { findSecret } from './secret-file.js';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-const flag = bare(z.boolean({ error: 'must be true or false' }));
-const serviceUrl = filled.trim().refine(isProviderUrl, {
+const serviceUrl = trimmed.refine(isProviderUrl, {
   error: 'must be an http or https URL without a password or query',
 });
 
 const ntfySchema = section(
   {
-    url: serviceUrl,
-    token: filled.optional(),
+    url: serviceUrl.describe(
+      'URL of the ntfy server. Using `http://` for another machine requires `"insecure": true`',
+    ),
+    token: filled.optional().describe('access token. Variable: `HOLDFAST_NTFY_TOKEN`'),
     token_file: filled.optional(),
-    user: filled.optional(),
-    password: filled.optional(),
+    user: filled.optional().describe('username, instead of a token'),
+    password: filled.optional().describe("the user's password. Variable: `HOLDFAST_NTFY_PASSWORD`"),
     password_file: filled.optional(),
   },
   'must specify a server, as in {"url": "https://ntfy.example.org", "token": "…"}',
@@ -38,35 +39,52 @@ const ntfySchema = section(
 
 const pushoverSchema = section(
   {
-    token: filled.optional(),
+    token: filled
+      .optional()
+      .describe("the application's API token, which is required. Variable: `HOLDFAST_PUSHOVER_TOKEN`"),
     token_file: filled.optional(),
-    url: serviceUrl.default(usualProviderUrls.pushover),
+    url: serviceUrl.default(usualProviderUrls.pushover).describe("URL of Pushover's API"),
   },
   'must be {"token": "…"}',
 );
 
 const twilioSchema = section(
   {
-    account_sid: filled.trim().regex(accountSidPattern, { error: 'must be "AC" and 32 hexadecimal digits' }),
-    auth_token: filled.optional(),
+    account_sid: trimmed
+      .regex(accountSidPattern, { error: 'must be "AC" and 32 hexadecimal digits' })
+      .describe('the account SID'),
+    auth_token: filled
+      .optional()
+      .describe(
+        "the account's primary auth token, which is required. Variable: `HOLDFAST_TWILIO_AUTH_TOKEN`",
+      ),
     auth_token_file: filled.optional(),
-    from: filled.trim().regex(senderPattern, {
-      error: 'must be a phone number with its country code and no spaces, such as +15551234567',
-    }),
-    sms: flag.default(true),
-    voice: flag.default(true),
-    url: serviceUrl.default(usualProviderUrls.twilio),
+    from: trimmed
+      .regex(senderPattern, {
+        error: 'must be a phone number with its country code and no spaces, such as +15551234567',
+      })
+      .describe('the Twilio number that SMS and calls come from'),
+    sms: flag.default(true).describe('offer SMS'),
+    voice: flag.default(true).describe('offer calls'),
+    url: serviceUrl.default(usualProviderUrls.twilio).describe("URL of Twilio's API"),
   },
   'must be {"account_sid": "AC…", "auth_token": "…", "from": "+15551234567"}',
 );
 
 export const pagingSchema = section(
   {
-    ntfy: ntfySchema.optional(),
-    pushover: pushoverSchema.optional(),
-    twilio: twilioSchema.optional(),
-    callbacks: flag.default(true),
-    callback_url: webAddress.optional(),
+    ntfy: ntfySchema.optional().meta({ description: 'an [ntfy server](paging.md#ntfy)', fallback: 'off' }),
+    pushover: pushoverSchema
+      .optional()
+      .meta({ description: 'a [Pushover application](paging.md#pushover)', fallback: 'off' }),
+    twilio: twilioSchema
+      .optional()
+      .meta({ description: 'a [Twilio account](paging.md#twilio) for SMS and calls', fallback: 'off' }),
+    callbacks: flag.default(true).describe('whether Pushover and Twilio can reach the workspace'),
+    callback_url: webAddress.optional().meta({
+      description: 'URL for all callbacks, without a path',
+      fallback: '`url`, then the web addresses',
+    }),
   },
   'must be an object with "ntfy", "pushover" or "twilio"',
 );

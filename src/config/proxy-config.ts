@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { ProxySettings } from '../platform/proxy/outgoing-proxy.js';
 import type { ConfigFile } from './config-file.js';
-import { filled, section } from './config-values.js';
+import { filled, section, trimmed } from './config-values.js';
 import { isNetwork } from './limits-config.js';
 import { findSecret } from './secret-file.js';
 
@@ -9,13 +9,18 @@ const exceptionForm = 'must be a host name, an address or a network, such as exa
 
 export const proxySchema = section(
   {
-    url: filled.trim().optional(),
+    url: trimmed.optional().meta({
+      description:
+        '`http://HOST:PORT` or `https://HOST:PORT`, with `USER:PASSWORD@` if the proxy needs them. Variable: `HOLDFAST_PROXY_URL`',
+      fallback: 'required',
+    }),
     url_file: filled.optional(),
     except: z
       .array(z.string({ error: exceptionForm }).refine(isException, { error: exceptionForm }), {
         error: 'must be a list of host names and networks',
       })
-      .default([]),
+      .default([])
+      .describe('host names (with their subdomains), addresses and networks to connect to directly'),
   },
   'must be an object such as {"url": "http://proxy.example.org:3128"}',
 );

@@ -1,9 +1,9 @@
 import { X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { hostname } from 'node:os';
-import { z } from 'zod';
+import type { z } from 'zod';
 import { isPublicContact } from '../adapters/push/contact.js';
-import { bare, filled, section } from './config-values.js';
+import { flag, section, trimmed } from './config-values.js';
 import { proxiesSchema } from './limits-config.js';
 
 export type PushConfig = {
@@ -15,14 +15,22 @@ export type PushConfig = {
 
 export const pushSchema = section(
   {
-    enabled: bare(z.boolean({ error: 'must be true or false' })).default(true),
-    contact: filled
-      .trim()
+    enabled: flag.default(true).describe('send push notifications'),
+    contact: trimmed
       .refine((text) => /^(mailto:[^@\s]+@[^@\s]+|https:\/\/[^\s]+)$/.test(text), {
         error: 'must be mailto:NAME@DOMAIN or an https URL',
       })
-      .optional(),
-    allowed_addresses: proxiesSchema.default([]),
+      .optional()
+      .meta({
+        description:
+          'how push services can contact you: `mailto:NAME@DOMAIN` or an `https` URL. Apple only accepts real addresses',
+        fallback: 'see below',
+      }),
+    allowed_addresses: proxiesSchema
+      .default([])
+      .describe(
+        'private addresses or networks that the server may send push notifications to, even without TLS',
+      ),
   },
   'must be a JSON object',
 );

@@ -1,35 +1,55 @@
 import type { z } from 'zod';
 import type { CredentialSource, WebIdentity } from '../storage/blobs/s3/s3-settings.js';
 import type { ConfigFile } from './config-file.js';
-import { filled, section } from './config-values.js';
+import { filled, section, trimmed } from './config-values.js';
 import { findSecret } from './secret-file.js';
 
-/** The settings of a bucket that say where its credentials come from. */
-export const credentialFields = {
-  access_key: filled.trim().optional(),
-  access_key_file: filled.optional(),
-  secret_key: filled.trim().optional(),
-  secret_key_file: filled.optional(),
-  session_token: filled.trim().optional(),
-  session_token_file: filled.optional(),
-  web_identity: section(
-    {
-      token_file: filled.optional(),
-      role_arn: filled.trim().optional(),
-      session_name: filled.trim().optional(),
-      sts_endpoint: filled.trim().optional(),
-    },
-    'must be {"token_file": "…", "role_arn": "…", …}',
-  ).optional(),
-};
+const webIdentity = section(
+  {
+    token_file: filled.optional().meta({
+      description: 'file that contains the web identity token',
+      fallback: '`AWS_WEB_IDENTITY_TOKEN_FILE`',
+    }),
+    role_arn: trimmed.optional().meta({
+      description: 'the role to assume. Optional for MinIO if the token names a policy',
+      fallback: '`AWS_ROLE_ARN`',
+    }),
+    session_name: trimmed.optional().meta({
+      description: "session name shown in the S3 provider's audit log",
+      fallback: '`AWS_ROLE_SESSION_NAME`, or `holdfast`',
+    }),
+    sts_endpoint: trimmed.optional().meta({
+      description:
+        'URL of the Security Token Service (STS). For MinIO, use the same URL as `endpoint`. `http://` is only allowed for this machine, or for the host of an `http://` endpoint',
+      fallback:
+        '`AWS_ENDPOINT_URL_STS`, then `AWS_ENDPOINT_URL`, then (on AWS) the STS endpoint for `AWS_REGION` or `region`',
+    }),
+  },
+  'must be {"token_file": "…", "role_arn": "…", …}',
+)
+  .optional()
+  .describe('assume a [role](file-storage.md#temporary-credentials) instead of using access keys');
 
-type Settings = z.infer<z.ZodObject<typeof credentialFields>> & {
+/** The settings of a bucket that say where its credentials come from. */
+export const credentialFields = (owner: Owner) => ({
+  access_key: trimmed.optional().describe(`access key ID. Variable: \`${variableOf(owner, 'access_key')}\``),
+  access_key_file: filled.optional(),
+  secret_key: trimmed.optional().describe(`secret key. Variable: \`${variableOf(owner, 'secret_key')}\``),
+  secret_key_file: filled.optional(),
+  session_token: trimmed
+    .optional()
+    .describe(`session token for temporary credentials. Variable: \`${variableOf(owner, 'session_token')}\``),
+  session_token_file: filled.optional(),
+  web_identity: webIdentity,
+});
+
+type Settings = z.infer<z.ZodObject<ReturnType<typeof credentialFields>>> & {
   readonly endpoint: string;
   readonly region: string;
 };
 type Environment = Readonly<Record<string, string | undefined>>;
 /** The section with the bucket. */
-type Owner = 'files' | 'backup';
+export type Owner = 'files' | 'backup';
 type KeyName = 'access_key' | 'secret_key' | 'session_token';
 /** `file`: the path, if the value is from a file. */
 type Key = { readonly value: string; readonly file: string | undefined };

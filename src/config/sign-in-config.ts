@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { LdapSettings } from '../adapters/ldap/ldap-settings.js';
 import type { OidcSettings } from '../adapters/oidc/oidc-settings.js';
 import type { ConfigFile } from './config-file.js';
-import { bare, filled, section } from './config-values.js';
+import { filled, flag, section, trimmed } from './config-values.js';
 import { ldapSchema, readLdap } from './ldap-config.js';
 import { maxLeaversSchema, readMaxLeavers } from './max-leavers.js';
 import { findSecret } from './secret-file.js';
@@ -15,17 +15,14 @@ export type SignInConfig = {
 };
 
 const listForm = { error: 'must be a list of names' };
-const flag = bare(z.boolean({ error: 'must be true or false' }));
 
 const meaning = section(
   {
     role: z.enum(['administrator', 'owner'], { error: 'must be "administrator" or "owner"' }).optional(),
-    team: filled
-      .trim()
+    team: trimmed
       .regex(/^@?[A-Za-z0-9._-]{1,32}$/, { error: 'must be the name of a team, such as "@oncall"' })
       .optional(),
-    group: filled
-      .trim()
+    group: trimmed
       .regex(/^#?[A-Za-z0-9._-]{1,32}$/, { error: 'must be a channel handle, such as "#ops"' })
       .optional(),
   },
@@ -34,16 +31,28 @@ const meaning = section(
 
 const provider = section(
   {
-    id: filled.regex(/^[a-z0-9][a-z0-9-]{0,31}$/, {
-      error: 'must contain only lowercase letters, digits and dashes, because it is used in URLs',
+    id: filled
+      .regex(/^[a-z0-9][a-z0-9-]{0,31}$/, {
+        error: 'must contain only lowercase letters, digits and dashes, because it is used in URLs',
+      })
+      .describe('identifier for the provider in URLs and commands'),
+    name: trimmed
+      .max(40, { error: 'must have at most 40 characters' })
+      .describe('provider name shown to users'),
+    issuer: trimmed
+      .refine(isIssuer, {
+        error:
+          'must be an https URL without a query string (http is only allowed for a provider on this machine)',
+      })
+      .describe(
+        'issuer URL, exactly as the provider reports it. It must use `https` unless it is on this machine',
+      ),
+    client_id: trimmed.describe('the client ID that the provider issued for Holdfast'),
+    client_secret: filled.optional().meta({
+      description:
+        "the client secret. Variable: `HOLDFAST_CLIENT_SECRET_ID`, where `ID` is the provider's `id` in capitals, with `-` replaced by `_`",
+      fallback: 'public client',
     }),
-    name: filled.trim().max(40, { error: 'must have at most 40 characters' }),
-    issuer: filled.trim().refine(isIssuer, {
-      error:
-        'must be an https URL without a query string (http is only allowed for a provider on this machine)',
-    }),
-    client_id: filled.trim(),
-    client_secret: filled.optional(),
     client_secret_file: filled.optional(),
     scopes: z
       .array(
@@ -53,34 +62,69 @@ const provider = section(
         listForm,
       )
       .refine((scopes) => scopes.includes('openid'), { error: 'must contain "openid"' })
-      .optional(),
+      .optional()
+      .meta({
+        description: 'scopes to request',
+        fallback: '`["openid", "profile", "email"]`, and `offline_access` [where needed](sign-in.md#leavers)',
+      }),
     parameters: z
       .record(filled, filled, {
         error: 'must be an object with string values, such as {"prompt": "select_account"}',
       })
-      .default({}),
-    username_claim: filled.optional(),
-    groups_claim: filled.optional(),
-    missing_groups: z.enum(['unknown', 'none'], { error: 'must be "unknown" or "none"' }).default('none'),
+      .default({})
+      .describe('extra parameters for the authorization request'),
+    username_claim: filled
+      .optional()
+      .meta({ description: 'claim that new usernames are based on', fallback: '`preferred_username`' }),
+    groups_claim: filled.optional().describe("claim that lists a person's groups"),
+    missing_groups: z
+      .enum(['unknown', 'none'], { error: 'must be "unknown" or "none"' })
+      .default('none')
+      .describe(
+        'how to treat a missing groups claim: `none` means the person is in no groups, and `unknown` changes nothing',
+      ),
     groups: z
       .record(filled, meaning, { error: "must be an object whose keys are the provider's group names" })
-      .default({}),
-    admit: z.array(filled, listForm).default([]),
-    new_accounts: flag.optional(),
-    exclusive: flag.default(true),
-    suspend: flag.default(true),
-    max_leavers: maxLeaversSchema,
+      .default({})
+      .describe(
+        "maps each of the provider's groups to a `role` (`administrator` or `owner`), a channel (`group`), a [`team`](teams.md#from-ldap-or-oidc), or a combination",
+      ),
+    admit: z
+      .array(filled, listForm)
+      .default([])
+      .describe('if not empty, only members of these groups can sign in'),
+    new_accounts: flag.optional().meta({
+      description: 'create an account when someone first signs in',
+      fallback: '`true`, but `false` for a [public provider](sign-in.md#accounts-and-groups) without `admit`',
+    }),
+    suspend: flag
+      .default(true)
+      .describe(
+        '[suspend](sign-in.md#suspension) people when the provider rejects them. If `false`, they are only signed out, and existing suspensions remain',
+      ),
+    exclusive: flag
+      .default(true)
+      .describe(
+        "require this provider's users, except owners, to sign in through it. If `false`, their password or passkey keeps working after the provider disables them",
+      ),
+    max_leavers: maxLeaversSchema.describe(
+      'maximum number of people who lose the same thing at once. `false` confirms a [mass removal](sign-in.md#mass-removals)',
+    ),
   },
   'must be an object, such as {"id": "…", "name": "…", "issuer": "…", "client_id": "…"}',
 );
 
 export const signInSchema = section(
   {
-    providers: z.array(provider, { error: 'must be a list of providers' }).default([]),
+    providers: z
+      .array(provider, { error: 'must be a list of providers' })
+      .default([])
+      .meta({ description: 'list of OpenID Connect providers', fallback: 'none' }),
     passwords: z
       .enum(['everybody', 'owners'], { error: 'must be "everybody" or "owners"' })
-      .default('everybody'),
-    ldap: ldapSchema.optional(),
+      .default('everybody')
+      .describe('who may sign in with a Holdfast password: `everybody` or `owners`'),
+    ldap: ldapSchema.optional().describe('an [LDAP directory](ldap.md)'),
   },
   'must be {"providers": […]} or {"ldap": {…}}',
 );

@@ -1,5 +1,4 @@
-// Keys and defaults come from the server's schema, and their descriptions from ../config-keys.js.
-import { configKeys } from '../config-keys.js';
+// Keys, descriptions and defaults come from the server's schema.
 import { code, table } from '../markdown.js';
 import { importSource } from '../source.js';
 
@@ -18,7 +17,7 @@ function layersOf({ def }) {
 }
 
 /** @type {Map<string, Record<string, Schema>>} The keys of each object, by its path. A shared schema counts once. */
-const sections = new Map();
+export const sections = new Map();
 
 /**
  * @param {string} path
@@ -27,23 +26,20 @@ const sections = new Map();
 function collectSections(path, schema) {
   const { shape } = layersOf(schema).at(-1);
   if (!shape || [...sections.values()].includes(shape)) return;
-  if (!(path in configKeys)) throw new Error(`scripts/docs/config-keys.js lacks the section ${path}`);
   sections.set(path, shape);
   for (const [key, value] of Object.entries(shape)) collectSections(path ? `${path}.${key}` : key, value);
 }
 
 collectSections('', fileSchema);
 
-/**
- * @param {Schema} schema
- * @param {string | undefined} fallback What applies if the key is optional and missing.
- */
-function defaultOf(schema, fallback) {
+/** @param {Schema} schema */
+function defaultOf(schema) {
+  const { fallback } = schema.meta();
   const layers = layersOf(schema);
   const given = layers.find(({ type }) => ['default', 'prefault', 'optional'].includes(type));
   if (!given) return 'required';
-  if (layers.at(-1).shape) return fallback ?? '';
   if (given.type === 'optional') return fallback ?? 'none';
+  if (layers.at(-1).shape) return fallback ?? '';
   const value = given.defaultValue;
   const json = code(JSON.stringify(value, null, 1).replaceAll(/,\n */g, ', ').replaceAll(/\n */g, ''));
   if (typeof value !== 'number' || value < 2 ** 20) return json;
@@ -54,15 +50,13 @@ function defaultOf(schema, fallback) {
 export function render(path = '') {
   const shape = sections.get(path);
   if (!shape) throw new Error(`the configuration has no section ${path}`);
-  const described = new Set();
-  const rows = Object.entries(configKeys[path]).map(([key, description]) => {
-    if (!(key in shape)) throw new Error(`scripts/docs/config-keys.js describes the unknown key ${key}`);
-    const [meaning, fallback] = [description].flat();
-    const names = [key, `${key}_file`].filter((name) => name in shape);
-    for (const name of names) described.add(name);
-    return [names.map(code).join(', '), meaning, defaultOf(shape[key], fallback)];
-  });
-  const missing = Object.keys(shape).filter((key) => !described.has(key));
-  if (missing.length > 0) throw new Error(`scripts/docs/config-keys.js lacks ${missing.join(', ')}`);
+  const rows = Object.entries(shape)
+    .filter(([key]) => !(key.endsWith('_file') && key.slice(0, -'_file'.length) in shape))
+    .map(([key, schema]) => {
+      if (!schema.description)
+        throw new Error(`the key ${path ? `${path}.` : ''}${key} has no description in src/config`);
+      const names = [key, `${key}_file`].filter((name) => name in shape);
+      return [names.map(code).join(', '), schema.description, defaultOf(schema)];
+    });
   return table([path ? `key in ${code(path)}` : 'key', 'meaning', 'default'], rows);
 }

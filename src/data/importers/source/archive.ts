@@ -26,12 +26,12 @@ export function tooLarge(): SourceError {
   return new SourceError(`is larger than ${maxRead / 1e6} MB`);
 }
 
-export async function openFolder(path: string): Promise<Archive> {
+export function openFolder(path: string): Archive {
   return folderArchive(path, [''], []);
 }
 
 /** One file, and the folders beside it where Mattermost has the files of messages and the pictures of emoji. */
-export async function openSingle(path: string): Promise<Archive> {
+export function openSingle(path: string): Archive {
   const folder = dirname(path);
   const beside = ['data/', 'exported_emoji/'].filter((name) =>
     statSync(join(folder, name.slice(0, -1)), { throwIfNoEntry: false })?.isDirectory(),

@@ -19,7 +19,7 @@ import {
   decodeSession,
   decodeStatus,
 } from './codec/decode.js';
-import { encodeExtras, encodeKinds, encodeLevel, encodeTarget } from './codec/encode.js';
+import { encodeExtras, encodeKinds, encodeTarget } from './codec/encode.js';
 import { pickIfSet } from './codec/pick.js';
 import { requiredField } from './codec/required-field.js';
 import { EventStream } from './event-stream.js';
@@ -433,7 +433,7 @@ export class ChatClient extends ServiceClient {
       ...(isUnopened
         ? { username: conversation.title }
         : { conversationId: typeof conversation === 'string' ? conversation : conversation.id }),
-      level: encodeLevel(level),
+      level,
       until,
     };
     await this.repeat(conversations.setNotifications, query, options);

@@ -15,6 +15,8 @@ import { ChatError } from '../chat/errors/chat-error.js';
 import { encodeBinary } from '../platform/protobuf/binary.js';
 import { withReadBarrier } from '../storage/kv/read-barrier.js';
 import type { ScopeRunner } from '../storage/kv/read-barrier.js';
+import { encodeResponse } from './codec/encode-response.js';
+import type { ResponseFields } from './codec/encode-response.js';
 import type { RequestKind } from './limits/request-deadline.js';
 import type { Policy, Rules } from './policy.js';
 import type { RequestContext } from './request-context.js';
@@ -108,7 +110,10 @@ function scopeOf({ screening }: RequestContext): ScopeRunner {
   return screening?.inScope ?? withReadBarrier;
 }
 
-/** `kind`: what happens when the request takes too long. `handle` gets the caller whom the policy has authenticated. */
+/**
+ * `kind`: what happens when the request takes too long. `handle` gets the caller whom the policy has authenticated, and
+ * returns plain values.
+ */
 export function unary<I extends DescMessage, O extends DescMessage, Who, Services = object, Server = object>(
   method: DescMethodUnary<I, O>,
   kind: RequestKind,
@@ -117,7 +122,7 @@ export function unary<I extends DescMessage, O extends DescMessage, Who, Service
     call: RequestContext<Services, Server>,
     request: MessageShape<I>,
     who: Who,
-  ) => Awaitable<MessageInitShape<O>>,
+  ) => Awaitable<ResponseFields<NoInfer<O>>>,
 ): UnaryRoute & Uses<Services, Server> {
   return {
     kind: 'unary',
@@ -138,7 +143,7 @@ export function unary<I extends DescMessage, O extends DescMessage, Who, Service
       } finally {
         if (began !== undefined) call.admission?.finish(policy, began, response !== undefined);
       }
-      return response;
+      return encodeResponse(method.output, response);
     },
   };
 }

@@ -1,32 +1,28 @@
 // Converts typed content between the model's types and the API's, for the server and its clients.
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import { timestampFromMs, timestampMs } from '@bufbuild/protobuf/wkt';
-import { ButtonStyle, CallOutcome, UrgentMode, UrgentState } from '../api/holdfast/v1/content_pb.js';
-import type * as api from '../api/holdfast/v1/content_pb.js';
-import type { Button, Call, Content, ContentInput, Urgent, UrgentInput } from '../model/content/content.js';
+import {
+  ButtonSchema,
+  ButtonStyle,
+  ButtonStyleSchema,
+  CallOutcome,
+  CallOutcomeSchema,
+  UrgentModeSchema,
+  UrgentStateSchema,
+} from '../api/holdfast/v1/content_pb.js';
+import * as api from '../api/holdfast/v1/content_pb.js';
+import type { Button, Content, ContentInput, Urgent, UrgentInput } from '../model/content/content.js';
 import type { FileKind } from '../model/content/file-kind.js';
-import { Names } from './names.js';
+import { decodePlain, ifSet } from './decode-plain.js';
+import { namesOf } from './enum-names.js';
 
-const outcomes = new Names<NonNullable<Call['outcome']>, CallOutcome>({
-  completed: CallOutcome.COMPLETED,
-  missed: CallOutcome.MISSED,
-  declined: CallOutcome.DECLINED,
-});
+const outcomes = namesOf(CallOutcomeSchema);
 
-const urgentModes = new Names<Urgent['mode'], UrgentMode>({ any: UrgentMode.ANY, each: UrgentMode.EACH });
+const urgentModes = namesOf(UrgentModeSchema);
 
-const urgentStates = new Names<Urgent['state'], UrgentState>({
-  open: UrgentState.OPEN,
-  acknowledged: UrgentState.ACKNOWLEDGED,
-  resolved: UrgentState.RESOLVED,
-  cancelled: UrgentState.CANCELLED,
-  expired: UrgentState.EXPIRED,
-});
+const urgentStates = namesOf(UrgentStateSchema);
 
-const buttonStyles = new Names<NonNullable<Button['style']>, ButtonStyle>({
-  primary: ButtonStyle.PRIMARY,
-  danger: ButtonStyle.DANGER,
-});
+const buttonStyles = namesOf(ButtonStyleSchema);
 
 export function encodeContent(content: Content | ContentInput): MessageInitShape<typeof api.ContentSchema> {
   if (content.type === 'urgent') return { type: { case: 'urgent', value: encodeUrgent(content) } };
@@ -113,22 +109,12 @@ export function decodeUrgent(urgent: api.Urgent): Urgent {
   };
 }
 
-export function encodeButton({ style, ...button }: Button): MessageInitShape<typeof api.ButtonSchema> {
+function encodeButton({ style, ...button }: Button): MessageInitShape<typeof api.ButtonSchema> {
   return { ...button, style: style ? buttonStyles.valueOf(style) : ButtonStyle.UNSPECIFIED };
 }
 
-export function decodeButton(button: api.Button): Button {
-  const { id, label, value, url, rowId, confirm } = button;
-  const style = buttonStyles.nameOf(button.style);
-  return {
-    id,
-    label,
-    ...(value !== '' && { value }),
-    ...(style && { style }),
-    ...(url !== '' && { url }),
-    ...(rowId !== '' && { rowId }),
-    ...(confirm && { confirm: { title: confirm.title, text: confirm.text } }),
-  };
+export function decodeButton(button: api.Button | undefined): Button {
+  return decodePlain(ButtonSchema, button, { value: ifSet, url: ifSet, rowId: ifSet });
 }
 
 export function encodeFileKind(kind: FileKind): MessageInitShape<typeof api.FileKindSchema> {

@@ -1,36 +1,15 @@
-// Converts the response of ListEscalationPaths, for the server and its clients.
-import type { MessageInitShape } from '@bufbuild/protobuf';
-import { timestampFromMs, timestampMs } from '@bufbuild/protobuf/wkt';
+// Converts the response of ListEscalationPaths, for clients.
+import { timestampMs } from '@bufbuild/protobuf/wkt';
 import * as api from '../api/holdfast/v1/urgent_pb.js';
-import type {
-  PagingOverview,
-  PathSource,
-  PathStage,
-  SourceProblem,
-} from '../model/content/escalation-paths.js';
+import type { PagingOverview, PathStage } from '../model/content/escalation-paths.js';
 import type { DeliveryMethod } from '../model/content/urgent-timeline.js';
-import { Names } from './names.js';
+import { Names, namesOf } from './enum-names.js';
 import { hookStates } from './policy-reach.js';
 import { methodNames } from './urgent-timeline.js';
 
-const sourceKinds = new Names<PathSource['kind'], api.PathSourceKind>({
-  integration: api.PathSourceKind.INTEGRATION,
-  webhook: api.PathSourceKind.WEBHOOK,
-  heartbeat: api.PathSourceKind.HEARTBEAT,
-  system: api.PathSourceKind.SYSTEM,
-});
+const sourceKinds = namesOf(api.PathSourceKindSchema);
 
-const problems = new Names<SourceProblem, api.PathSourceProblem>({
-  disabled: api.PathSourceProblem.DISABLED,
-  paused: api.PathSourceProblem.PAUSED,
-  postsOnly: api.PathSourceProblem.POSTS_ONLY,
-  notUrgent: api.PathSourceProblem.NOT_URGENT,
-  rulesNeverPage: api.PathSourceProblem.RULES_NEVER_PAGE,
-  refused: api.PathSourceProblem.REFUSED,
-  unconfirmed: api.PathSourceProblem.UNCONFIRMED,
-  maintenance: api.PathSourceProblem.MAINTENANCE,
-  rulesWait: api.PathSourceProblem.RULES_WAIT,
-});
+const problems = namesOf(api.PathSourceProblemSchema);
 
 const stageNames = new Names<PathStage['stage'], api.AttemptStage>({
   send: api.AttemptStage.SEND,
@@ -38,34 +17,7 @@ const stageNames = new Names<PathStage['stage'], api.AttemptStage>({
   owners: api.AttemptStage.OWNERS,
 });
 
-const reaches = new Names<PathStage['reach'], api.PathReach>({
-  nobody: api.PathReach.NOBODY,
-  notification: api.PathReach.NOTIFICATION,
-  phone: api.PathReach.PHONE,
-  withheld: api.PathReach.WITHHELD,
-});
-
-export function encodePagingOverview(
-  overview: PagingOverview,
-): MessageInitShape<typeof api.ListEscalationPathsResponseSchema> {
-  const { paths, unusedSchedules, hasProvider, failingProviders, unusableAddress } = overview;
-  return {
-    paths: paths.map(({ sources, stages, ...channel }) => ({
-      ...channel,
-      sources: sources.map(({ kind, problem, until, ...names }) => ({
-        ...names,
-        kind: sourceKinds.valueOf(kind),
-        ...(problem && { problem: problems.valueOf(problem) }),
-        ...(until !== undefined && { until: timestampFromMs(until) }),
-      })),
-      stages: stages.map(encodeStage),
-    })),
-    unusedSchedules: [...unusedSchedules],
-    hasProvider,
-    failingProviders: encodeMethods(failingProviders),
-    ...(unusableAddress !== undefined && { unusableAddress }),
-  };
-}
+const reaches = namesOf(api.PathReachSchema);
 
 export function decodePagingOverview(response: api.ListEscalationPathsResponse): PagingOverview {
   const { paths, unusedSchedules, hasProvider, failingProviders, unusableAddress } = response;
@@ -108,28 +60,6 @@ export function decodePagingOverview(response: api.ListEscalationPathsResponse):
   };
 }
 
-function encodeStage({
-  stage,
-  teams,
-  people,
-  hook,
-  reach,
-  ...numbers
-}: PathStage): MessageInitShape<typeof api.PathStageSchema> {
-  return {
-    ...numbers,
-    stage: stageNames.valueOf(stage),
-    teams: [...teams],
-    people: people.map((one) => ({
-      ...one,
-      methods: encodeMethods(one.methods),
-      failingMethods: encodeMethods(one.failingMethods),
-    })),
-    ...(hook && { hook: hookStates.valueOf(hook) }),
-    reach: reaches.valueOf(reach),
-  };
-}
-
 function decodeStage(given: api.PathStage): PathStage {
   const { stage, step, afterSeconds, teams, people, omittedCount, hook, reach } = given;
   return {
@@ -149,10 +79,6 @@ function decodeStage(given: api.PathStage): PathStage {
     hook: hookStates.nameOf(hook),
     reach: reaches.nameOf(reach) ?? 'withheld',
   };
-}
-
-function encodeMethods(methods: readonly DeliveryMethod[]): api.DeliveryMethod[] {
-  return methods.map((one) => methodNames.valueOf(one));
 }
 
 function decodeMethods(methods: readonly api.DeliveryMethod[]): readonly DeliveryMethod[] {

@@ -1,35 +1,10 @@
-import type { MessageInitShape } from '@bufbuild/protobuf';
 import * as api from '../api/holdfast/v1/integration_pb.js';
-import type {
-  AlertRules,
-  AlertSeverity,
-  IntegrationPaging,
-  JsonFields,
-  RuleAction,
-  RuleHours,
-} from '../model/content/integrations.js';
-import { Names } from './names.js';
+import type { AlertRules, RuleHours } from '../model/content/integrations.js';
+import { Names, namesOf } from './enum-names.js';
 
-export const severityNames = new Names<AlertSeverity, api.AlertSeverity>({
-  critical: api.AlertSeverity.CRITICAL,
-  error: api.AlertSeverity.ERROR,
-  warning: api.AlertSeverity.WARNING,
-  info: api.AlertSeverity.INFO,
-});
+export const severityNames = namesOf(api.AlertSeveritySchema);
 
-export const pagingNames = new Names<IntegrationPaging, api.IntegrationPaging>({
-  all: api.IntegrationPaging.ALL,
-  posts: api.IntegrationPaging.POSTS,
-  recognized: api.IntegrationPaging.RECOGNIZED,
-  events: api.IntegrationPaging.EVENTS,
-});
-
-const actionNames = new Names<RuleAction, api.AlertRuleAction>({
-  page: api.AlertRuleAction.PAGE,
-  post: api.AlertRuleAction.POST,
-  waitForWorkingHours: api.AlertRuleAction.WAIT_FOR_WORKING_HOURS,
-  waitForRecovery: api.AlertRuleAction.WAIT_FOR_RECOVERY,
-});
+const actionNames = namesOf(api.AlertRuleActionSchema);
 
 const hourNames = new Names<RuleHours, api.AlertRuleHours>({
   any: api.AlertRuleHours.UNSPECIFIED,
@@ -37,22 +12,11 @@ const hourNames = new Names<RuleHours, api.AlertRuleHours>({
   off: api.AlertRuleHours.OFF,
 });
 
-export function encodeRules({
-  rules,
-  workingHours,
-  timeZone,
-}: AlertRules): MessageInitShape<typeof api.AlertRulesSchema> {
+export function encodeRules({ rules, workingHours, timeZone }: AlertRules) {
   return {
     timeZone,
     workingHours: workingHours.map(([startMinute, endMinute]) => ({ startMinute, endMinute })),
-    rules: rules.map(({ severities, labels, hours, action, waitSeconds, resolveAfterSeconds }) => ({
-      severities: severities.map((one) => severityNames.valueOf(one)),
-      labels: [...labels],
-      hours: hourNames.valueOf(hours),
-      action: actionNames.valueOf(action),
-      waitSeconds,
-      resolveAfterSeconds,
-    })),
+    rules: rules.map((rule) => ({ ...rule, hours: hourNames.valueOf(rule.hours) })),
   };
 }
 
@@ -80,18 +44,4 @@ export function decodeRules(
       };
     }),
   };
-}
-
-export function encodeJsonFields(fields: JsonFields): MessageInitShape<typeof api.JsonFieldsSchema> {
-  return { ...fields, resolvedValues: [...fields.resolvedValues] };
-}
-
-export function decodeJsonFields({
-  key,
-  title,
-  state,
-  resolvedValues,
-  severity,
-}: api.JsonFields): JsonFields {
-  return { key, title, state, resolvedValues, severity };
 }

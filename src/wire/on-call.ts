@@ -1,12 +1,10 @@
 // Converts on-call schedules, for the server and its clients.
-import type { MessageInitShape } from '@bufbuild/protobuf';
-import { timestampFromMs, timestampMs } from '@bufbuild/protobuf/wkt';
+import { timestampMs } from '@bufbuild/protobuf/wkt';
 import type { Timestamp } from '@bufbuild/protobuf/wkt';
 import * as api from '../api/holdfast/v1/on_call_pb.js';
 import type {
   EditTiming,
   Gap,
-  GapReason,
   Override,
   Schedule,
   ScheduleCalendar,
@@ -15,17 +13,13 @@ import type {
   Shift,
   ShiftPart,
 } from '../model/content/on-call.js';
-import { Names } from './names.js';
+import type { PlainFields } from './encode-plain.js';
+import { namesOf } from './enum-names.js';
 
 type Period = { readonly start: number; readonly end: number };
 type ApiPeriod = { readonly startTime?: Timestamp | undefined; readonly endTime?: Timestamp | undefined };
 
-const gapReasons = new Names<GapReason, api.GapReason>({
-  restricted: api.GapReason.RESTRICTED,
-  notStarted: api.GapReason.NOT_STARTED,
-  ended: api.GapReason.ENDED,
-  vacant: api.GapReason.VACANT,
-});
+const gapReasons = namesOf(api.GapReasonSchema);
 
 export function optionalTime(time: Timestamp | undefined): number | undefined {
   return time && timestampMs(time);
@@ -43,22 +37,16 @@ function timesOf(period: ApiPeriod | undefined): Period {
   return { start: optionalTime(period?.startTime) ?? 0, end: optionalTime(period?.endTime) ?? 0 };
 }
 
-function encodePeriod({ start, end }: Period): Record<keyof ApiPeriod, Timestamp> {
-  return { startTime: timestampFromMs(start), endTime: timestampFromMs(end) };
+export function encodePeriod<Value extends Period>(period: Value) {
+  return { ...period, startTime: period.start, endTime: period.end };
 }
 
-export function encodeSettings({ name, timeZone, layers, owners }: ScheduleSettings) {
+export function encodeSettings(settings: ScheduleSettings) {
   return {
-    ...{ name, timeZone, owners: [...owners] },
-    layers: layers.map((layer) => ({
-      people: [...layer.people],
-      start: layer.start,
-      turnHours: layer.turnHours,
+    ...settings,
+    layers: settings.layers.map((layer) => ({
+      ...layer,
       restrictions: layer.restrictions.map(([startMinute, endMinute]) => ({ startMinute, endMinute })),
-      from: layer.from ?? '',
-      end: layer.end ?? '',
-      alongside: layer.alongside ?? false,
-      skipsUncovered: layer.skipsUncovered ?? false,
     })),
   };
 }
@@ -80,17 +68,8 @@ export function decodeSettings(settings: api.ScheduleSettings | undefined): Sche
   };
 }
 
-export function encodeShiftPart(part: ShiftPart) {
-  return { username: part.username, ...encodePeriod(part) };
-}
-
 export function decodeShiftPart(part: api.ShiftPart | undefined): ShiftPart {
   return { username: part?.username ?? '', ...timesOf(part) };
-}
-
-export function encodeShift(shift: Shift): MessageInitShape<typeof api.ShiftSchema> {
-  const { accountId, layer = 0, overrideId = 0, team = '' } = shift;
-  return { accountId, layer, overrideId, team, ...encodeShiftPart(shift) };
 }
 
 export function decodeShift(shift: api.Shift): Shift {
@@ -99,8 +78,8 @@ export function decodeShift(shift: api.Shift): Shift {
   return { accountId, username, ...timesOf(shift), ...source, ...(team !== '' && { team }) };
 }
 
-export function encodeOverride(override: Override): MessageInitShape<typeof api.ScheduleOverrideSchema> {
-  return { id: override.id, shift: encodeShiftPart(override), replaces: override.replaces ?? '' };
+export function encodeOverride(override: Override) {
+  return { ...override, shift: encodePeriod(override) };
 }
 
 export function decodeOverride(override: api.ScheduleOverride | undefined): Override {
@@ -108,21 +87,17 @@ export function decodeOverride(override: api.ScheduleOverride | undefined): Over
   return { id, ...decodeShiftPart(shift), ...(replaces !== '' && { replaces }) };
 }
 
-function encodeGap(gap: Gap): MessageInitShape<typeof api.ScheduleGapSchema> {
-  return { ...encodePeriod(gap), reason: gapReasons.valueOf(gap.reason) };
-}
-
 /** A reason from a newer server must not look deliberate. */
 function decodeGap(gap: api.ScheduleGap): Gap {
   return { ...timesOf(gap), reason: gapReasons.nameOf(gap.reason) ?? 'vacant' };
 }
 
-function encodeWarning(warning: ScheduleWarning): MessageInitShape<typeof api.ScheduleWarningSchema> {
+function encodeWarning(warning: ScheduleWarning): PlainFields<api.ScheduleWarning> {
   switch (warning.type) {
     case 'gap':
-      return { problem: { case: 'gap', value: encodeGap(warning) }, count: warning.count };
+      return { problem: { case: 'gap', value: encodePeriod(warning) }, count: warning.count };
     case 'unreachable':
-      return { problem: { case: 'unreachable', value: encodeShiftPart(warning) }, count: warning.count };
+      return { problem: { case: 'unreachable', value: encodePeriod(warning) }, count: warning.count };
     case 'inactive':
       return { problem: { case: 'inactive', value: warning.username } };
     case 'emptyTeam':
@@ -141,23 +116,18 @@ function decodeWarning({ problem, count }: api.ScheduleWarning): ScheduleWarning
   return problem.case === 'unknownZone' ? { type: problem.case } : [];
 }
 
-export function encodeSchedule(schedule: Schedule): MessageInitShape<typeof api.ScheduleSchema> {
-  const { version, current, next, own, warnings, mayEdit, mayOverride, planned, nextHandoff } = schedule;
+export function encodeSchedule(schedule: Schedule): PlainFields<api.Schedule> {
+  const { current, next, own, planned } = schedule;
   return {
-    ...{ settings: encodeSettings(schedule), version, mayEdit, mayOverride },
-    ...(current && { current: encodeShift(current) }),
-    ...(next && { next: encodeShift(next) }),
-    ...(own && { own: encodeShift(own) }),
-    ...(planned && {
-      planned: {
-        settings: encodeSettings(planned.settings),
-        effectiveTime: timestampFromMs(planned.effectiveTime),
-      },
-    }),
-    ...(nextHandoff !== undefined && { nextHandoffTime: timestampFromMs(nextHandoff) }),
-    currentShifts: schedule.currentShifts.map(encodeShift),
-    teams: [...schedule.teams],
-    warnings: warnings.map(encodeWarning),
+    ...schedule,
+    settings: encodeSettings(schedule),
+    current: current && encodePeriod(current),
+    next: next && encodePeriod(next),
+    own: own && encodePeriod(own),
+    planned: planned && { ...planned, settings: encodeSettings(planned.settings) },
+    nextHandoffTime: schedule.nextHandoff,
+    currentShifts: schedule.currentShifts.map(encodePeriod),
+    warnings: schedule.warnings.map(encodeWarning),
   };
 }
 
@@ -194,15 +164,13 @@ export function decodeSchedule(schedule: api.Schedule | undefined): Schedule {
   };
 }
 
-export function encodeCalendar(
-  calendar: ScheduleCalendar,
-): MessageInitShape<typeof api.ScheduleCalendarSchema> {
+export function encodeCalendar(calendar: ScheduleCalendar): PlainFields<api.ScheduleCalendar> {
   return {
+    ...calendar,
     schedule: encodeSchedule(calendar.schedule),
-    shifts: calendar.shifts.map(encodeShift),
-    gaps: calendar.gaps.map(encodeGap),
+    shifts: calendar.shifts.map(encodePeriod),
+    gaps: calendar.gaps.map(encodePeriod),
     overrides: calendar.overrides.map(encodeOverride),
-    now: timestampFromMs(calendar.now),
   };
 }
 

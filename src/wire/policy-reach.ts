@@ -1,29 +1,13 @@
 // Converts the preview of an escalation policy, for the server and its clients.
-import type { MessageInitShape } from '@bufbuild/protobuf';
 import * as api from '../api/holdfast/v1/urgent_pb.js';
 import { reachLists } from '../model/policy-reach.js';
-import type { HookState, PolicyReach, ReachList } from '../model/policy-reach.js';
-import { Names } from './names.js';
+import type { PolicyReach, ReachList } from '../model/policy-reach.js';
+import { namesOf } from './enum-names.js';
 
-export const hookStates = new Names<HookState, api.StepHookState>({
-  working: api.StepHookState.WORKING,
-  failing: api.StepHookState.FAILING,
-  gone: api.StepHookState.GONE,
-});
+export const hookStates = namesOf(api.StepHookStateSchema);
 
-export function encodePolicyReach({
-  steps,
-  hasMailServer,
-}: PolicyReach): MessageInitShape<typeof api.PolicyReachSchema> {
-  return {
-    mailServer: hasMailServer,
-    steps: steps.map(({ hook, omittedCount, reachesNobody, ...lists }) => ({
-      ...copied(lists),
-      omittedCount,
-      reachesNobody,
-      ...(hook && { hook: hookStates.valueOf(hook) }),
-    })),
-  };
+export function encodePolicyReach(reach: PolicyReach) {
+  return { ...reach, mailServer: reach.hasMailServer };
 }
 
 export function decodePolicyReach({ steps, mailServer }: api.PolicyReach): PolicyReach {

@@ -1,12 +1,8 @@
-import { PagingProvider } from '../api/holdfast/v1/paging_provider_pb.js';
-import type { ProviderName, ProviderSettings } from '../model/content/provider-setup.js';
-import { Names } from './names.js';
+import { PagingProviderSchema } from '../api/holdfast/v1/paging_provider_pb.js';
+import type { ProviderSettings } from '../model/content/provider-setup.js';
+import { namesOf } from './enum-names.js';
 
-export const pagingProviderNames = new Names<ProviderName, PagingProvider>({
-  ntfy: PagingProvider.NTFY,
-  pushover: PagingProvider.PUSHOVER,
-  twilio: PagingProvider.TWILIO,
-});
+export const pagingProviderNames = namesOf(PagingProviderSchema);
 
 export function decodeProviderSettings({
   url = '',

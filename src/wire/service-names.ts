@@ -1,48 +1,20 @@
-import { Registration } from '../api/holdfast/v1/account_pb.js';
+import { RegistrationSchema } from '../api/holdfast/v1/account_pb.js';
 import {
-  AccountState,
-  AuditActor,
-  SecondFactorRule,
-  ServiceRole,
+  AccountStateSchema,
+  SecondFactorRuleSchema,
+  ServiceRoleSchema,
   SuspensionCause,
 } from '../api/holdfast/v1/admin_pb.js';
-import type {
-  AuditEntry,
-  ManagedAccount,
-  ServiceRole as Role,
-  ServiceSettings,
-  Suspension,
-} from '../model/types.js';
-import { Names } from './names.js';
+import type { Suspension } from '../model/types.js';
+import { Names, namesOf } from './enum-names.js';
 
 // Like names.ts, for the parts of the API that only administrators use.
 
-export const serviceRoles = new Names<Role, ServiceRole>({
-  owner: ServiceRole.OWNER,
-  administrator: ServiceRole.ADMINISTRATOR,
-  member: ServiceRole.MEMBER,
-  guest: ServiceRole.GUEST,
-});
+export const serviceRoles = namesOf(ServiceRoleSchema);
 
-export const registrations = new Names<ServiceSettings['registration'], Registration>({
-  open: Registration.OPEN,
-  invited: Registration.INVITED,
-  closed: Registration.CLOSED,
-  local: Registration.LOCAL,
-});
+export const registrations = namesOf(RegistrationSchema);
 
-export const auditActors = new Names<AuditEntry['by'], AuditActor>({
-  account: AuditActor.ACCOUNT,
-  operator: AuditActor.OPERATOR,
-  nobody: AuditActor.NOBODY,
-});
-
-export const accountStates = new Names<ManagedAccount['state'], AccountState>({
-  active: AccountState.ACTIVE,
-  disabled: AccountState.DISABLED,
-  deleting: AccountState.DELETING,
-  reserved: AccountState.RESERVED,
-});
+export const accountStates = namesOf(AccountStateSchema);
 
 export const suspensionCauses = new Names<Suspension['cause'], SuspensionCause>({
   token_refused: SuspensionCause.TOKEN_REFUSED,
@@ -50,8 +22,4 @@ export const suspensionCauses = new Names<Suspension['cause'], SuspensionCause>(
   not_admitted: SuspensionCause.NOT_ADMITTED,
 });
 
-export const secondFactorRules = new Names<ServiceSettings['secondFactor'], SecondFactorRule>({
-  optional: SecondFactorRule.OPTIONAL,
-  administrators: SecondFactorRule.ADMINISTRATORS,
-  everybody: SecondFactorRule.EVERYBODY,
-});
+export const secondFactorRules = namesOf(SecondFactorRuleSchema);

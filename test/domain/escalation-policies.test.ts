@@ -3,7 +3,8 @@ import { expect, it } from 'vitest';
 import { EscalationPolicySchema } from '../../src/api/holdfast/v1/urgent_pb.js';
 import { defaultPolicy } from '../../src/model/content/urgent.js';
 import type { EscalationStep } from '../../src/model/content/urgent.js';
-import { decodePolicy, encodePolicy } from '../../src/wire/urgent.js';
+import { encodePlain } from '../../src/wire/encode-plain.js';
+import { decodePolicy } from '../../src/wire/urgent.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { login, password, startChat } from '../testkit/domain/test-chat.js';
 
@@ -41,7 +42,9 @@ it('withholds teams from a guest, who cannot name any or save the policy without
   for (const team of ['leads', 'none'])
     await expect(policies.set(guest, id, naming(team))).rejects.toMatchObject(denied);
   await policies.set(ann, id, naming('leads'));
-  const shown = decodePolicy(create(EscalationPolicySchema, encodePolicy(await policies.get(guest, id))));
+  const shown = decodePolicy(
+    create(EscalationPolicySchema, encodePlain(EscalationPolicySchema, await policies.get(guest, id))),
+  );
   expect(shown.steps).toEqual([{ ...step, teamsWithheld: true }]);
   // An older client drops the flag, and a guest can become a member before saving.
   await expect(policies.set(guest, id, policy)).rejects.toMatchObject(denied);

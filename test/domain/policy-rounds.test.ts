@@ -2,7 +2,8 @@ import { create } from '@bufbuild/protobuf';
 import { describe, expect, it } from 'vitest';
 import { EscalationPolicySchema } from '../../src/api/holdfast/v1/urgent_pb.js';
 import type { EscalationPolicy, UrgentTarget } from '../../src/model/content/urgent.js';
-import { decodePolicy, encodePolicy } from '../../src/wire/urgent.js';
+import { encodePlain } from '../../src/wire/encode-plain.js';
+import { decodePolicy } from '../../src/wire/urgent.js';
 import { backupText, restoreText } from '../testkit/data/backup.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { operator } from '../testkit/domain/admin.js';
@@ -256,7 +257,7 @@ describe('a stored policy', () => {
     const { chat, ann, id, setPolicy } = await start();
     const policies = chat.escalationPolicies;
     const overWire = (policy: EscalationPolicy) =>
-      decodePolicy(create(EscalationPolicySchema, encodePolicy(policy)));
+      decodePolicy(create(EscalationPolicySchema, encodePlain(EscalationPolicySchema, policy)));
     expect(overWire(await setPolicy(whole))).toEqual(whole);
     expect((await policies.get({ ...ann, guest: true }, id)).steps[1]).toEqual({
       ...step,

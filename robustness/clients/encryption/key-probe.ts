@@ -16,7 +16,7 @@ import { MessageService } from '../../../src/api/holdfast/v1/message_pb.js';
 import { KeyFolder } from '../../../src/client-node/key-folder.js';
 import { loadDatabases } from '../../../src/client-node/memory-databases.js';
 import type { ChatClient } from '../../../src/client/chat-client.js';
-import type { RequestFields } from '../../../src/client/codec/encode-request.js';
+import type { PlainFields } from '../../../src/wire/encode-plain.js';
 import { newMachine } from '../../../src/client/encryption/device.js';
 import type { DeviceRecord } from '../../../src/client/encryption/device.js';
 import { roomOf, userName } from '../../../src/client/encryption/matrix-names.js';
@@ -150,7 +150,7 @@ async function open(
 async function call<I extends DescMessage, O extends DescMessage>(
   client: ChatClient,
   method: DescMethodUnary<I, O>,
-  fields: RequestFields<MessageShape<I>>,
+  fields: PlainFields<MessageShape<I>>,
 ): Promise<MessageShape<O>> {
   return client.extend(async (failover) => failover.repeat(unary(method, fields)));
 }

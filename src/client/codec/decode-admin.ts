@@ -1,15 +1,7 @@
-import { Registration } from '../../api/holdfast/v1/account_pb.js';
-import { SecondFactorRule } from '../../api/holdfast/v1/admin_pb.js';
-import type * as api from '../../api/holdfast/v1/admin_pb.js';
+import * as api from '../../api/holdfast/v1/admin_pb.js';
 import { ConversationKind } from '../../api/holdfast/v1/conversation_pb.js';
-import {
-  accountStates,
-  auditActors,
-  registrations,
-  secondFactorRules,
-  serviceRoles,
-  suspensionCauses,
-} from '../../wire/service-names.js';
+import { decodePlain, ifSet } from '../../wire/decode-plain.js';
+import { accountStates, serviceRoles, suspensionCauses } from '../../wire/service-names.js';
 import type {
   AuditEntry,
   ManagedAccount,
@@ -55,32 +47,34 @@ function decodeSuspension({ provider, cause, createTime }: api.Suspension): Susp
 }
 
 export function decodeServiceSettings(settings: api.ServiceSettings | undefined): ServiceSettings {
-  const { registration, invitationDays = 0, invitationUses = 0, logDays = 0, secondFactor } = settings ?? {};
-  return {
-    registration: registrations.nameOf(registration ?? Registration.UNSPECIFIED) ?? 'open',
-    invitationDays,
-    invitationUses,
-    logDays,
-    secondFactor: secondFactorRules.nameOf(secondFactor ?? SecondFactorRule.UNSPECIFIED) ?? 'optional',
-    secondFactorTime: decodeTime(settings?.secondFactorTime),
-  };
+  return decodePlain(api.ServiceSettingsSchema, settings, {
+    registration: 'open',
+    invitationDays: 0,
+    invitationUses: 0,
+    logDays: 0,
+    secondFactor: 'optional',
+    secondFactorTime: 0,
+  });
 }
 
 export function decodeServiceInvitation(invitation: api.ServiceInvitation): ServiceInvitation {
-  return {
-    ...pick(invitation, 'id', 'creator', 'createTime', 'expireTime'),
-    ...pickIfSet(invitation, 'groupIds'),
-    ...pick(invitation, 'maxUses', 'uses'),
-    role: decodeServiceRole(invitation),
-  };
+  return decodePlain(api.ServiceInvitationSchema, invitation, {
+    createTime: 0,
+    expireTime: 0,
+    groupIds: ifSet,
+    role: 'member',
+    $last: ['maxUses', 'uses', 'role'],
+  });
 }
 
 export function decodeManagedGroup(group: api.ManagedGroup): ManagedGroup {
-  return {
-    ...pick(group, 'id', 'title', 'handle', 'memberCount', 'createTime'),
-    ...pick(group, 'retentionDays', 'retentionFixed', 'held'),
-    ...pickIfSet(group, 'readOnly', 'orphaned', 'open', 'preview'),
-  };
+  return decodePlain(api.ManagedGroupSchema, group, {
+    createTime: 0,
+    readOnly: ifSet,
+    orphaned: ifSet,
+    open: ifSet,
+    preview: ifSet,
+  });
 }
 
 export function decodeServiceReport(report: api.ServiceReport): ServiceReport | undefined {
@@ -95,9 +89,5 @@ export function decodeServiceReport(report: api.ServiceReport): ServiceReport | 
 }
 
 export function decodeAuditEntry(entry: api.AuditEntry): AuditEntry {
-  return {
-    ...pick(entry, 'number', 'time'),
-    by: auditActors.nameOf(entry.by) ?? 'nobody',
-    ...pick(entry, 'actor', 'address', 'action', 'subject', 'before', 'after', 'count'),
-  };
+  return decodePlain(api.AuditEntrySchema, entry, { time: 0, by: 'nobody' });
 }

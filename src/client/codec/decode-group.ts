@@ -1,5 +1,7 @@
 import { timestampMs } from '@bufbuild/protobuf/wkt';
 import type * as api from '../../api/holdfast/v1/conversation_pb.js';
+import { InvitationSchema } from '../../api/holdfast/v1/conversation_pb.js';
+import { decodePlain } from '../../wire/decode-plain.js';
 import { events, histories, joins, levels, permissions, receipts, roles } from '../../wire/names.js';
 import type { Group, GroupEvent, GroupSummary, Invitation, Member, Notifications } from '../types.js';
 import { decodeCounts } from './decode-thread.js';
@@ -64,5 +66,5 @@ function decodeReceipts({ readReceipts: value }: Pick<api.GroupSummary, 'readRec
 }
 
 export function decodeInvitation(invitation: api.Invitation): Invitation {
-  return pick(invitation, 'id', 'code', 'link', 'createTime', 'expireTime', 'maxUses', 'uses', 'creator');
+  return decodePlain(InvitationSchema, invitation, { createTime: 0, expireTime: 0 });
 }

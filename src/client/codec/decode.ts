@@ -38,6 +38,7 @@ import { decodePersonalChange } from './decode-personal.js';
 import { decodeCounts, decodeNews, decodeThread } from './decode-thread.js';
 import { decodeTime } from './decode-time.js';
 import { pick, pickIfSet } from './pick.js';
+import { requiredField } from './required-field.js';
 
 // Converts the API's types to the client's.
 
@@ -174,6 +175,14 @@ export function decodeFile(file: conversation.File): FileInfo {
   const info = { id, name, type, size, width, height, hasPreview, storedBytes, complete };
   const kind = file.kind && decodeFileKind(file.kind);
   return kind ? { ...info, kind } : info;
+}
+
+export function decodeOptionalMessage(message: conversation.Message | undefined): Message | undefined {
+  return message && decodeMessage(message);
+}
+
+export function decodeRequiredMessage(message: conversation.Message | undefined): Message {
+  return decodeMessage(requiredField(message));
 }
 
 export function decodeMessage(message: conversation.Message): Message {

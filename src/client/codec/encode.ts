@@ -1,19 +1,7 @@
-import {
-  ConversationKind,
-  GroupHistory,
-  MemberRole,
-  NotificationLevel,
-} from '../../api/holdfast/v1/conversation_pb.js';
+import { ConversationKind, GroupHistory } from '../../api/holdfast/v1/conversation_pb.js';
 import { encodeContent } from '../../wire/content.js';
-import { histories, joins, levels, permissions, receipts, roles } from '../../wire/names.js';
-import type {
-  ConversationKind as Kind,
-  GroupSettings,
-  MemberRole as Role,
-  MessageExtras,
-  Notifications,
-  Target,
-} from '../types.js';
+import { histories, joins, permissions, receipts } from '../../wire/names.js';
+import type { ConversationKind as Kind, GroupSettings, MessageExtras, Target } from '../types.js';
 
 // Converts the client's types to the API's.
 
@@ -75,12 +63,4 @@ export function encodeSettings(settings: Partial<GroupSettings>) {
 /** What new members can read: everything that the user can read, or what the group's setting permits. */
 export function encodeHistory(allHistory = false): GroupHistory {
   return allHistory ? GroupHistory.ALL : GroupHistory.UNSPECIFIED;
-}
-
-export function encodeRole(role: Role): MemberRole {
-  return roles.valueOf(role);
-}
-
-export function encodeLevel(level: Notifications['level'] | undefined): NotificationLevel {
-  return level === undefined ? NotificationLevel.UNSPECIFIED : levels.valueOf(level);
 }

@@ -2,7 +2,7 @@ import type { Timestamp } from '@bufbuild/protobuf/wkt';
 import type { Time } from '../types.js';
 import { decodeTime } from './decode-time.js';
 
-// Results name the fields that they take from a response, so that a new field of the API does not appear in them by itself.
+// For results that take only some fields of a response. `decodePlain` converts a whole message.
 
 type Scalar = string | number | boolean | bigint | Uint8Array | readonly string[];
 

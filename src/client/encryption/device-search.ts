@@ -12,9 +12,9 @@ import { parseSearch } from '../../model/search-query.js';
 import type { SearchNode } from '../../model/search-query.js';
 import { withLiteralDashes } from '../../model/search/literal-terms.js';
 import { MessageMatcher, hasInvalidOr, rankedCount } from '../../model/search/message-matcher.js';
+import { encodePlain } from '../../wire/encode-plain.js';
 import { ClientError } from '../client-error.js';
 import { decodeMessage } from '../codec/decode.js';
-import { encodeRequest } from '../codec/encode-request.js';
 import type { RequestOptions } from '../transport/failover.js';
 import type { Message } from '../types.js';
 import type { Device } from './device.js';
@@ -54,7 +54,7 @@ export async function searchOnDevice(
   fields: object,
   options: RequestOptions,
 ): Promise<SearchMessagesResponse> {
-  const request = create(SearchMessagesRequestSchema, encodeRequest(SearchMessagesRequestSchema, fields));
+  const request = create(SearchMessagesRequestSchema, encodePlain(SearchMessagesRequestSchema, fields));
   const { conversationId, since, until, bestFirst, pageToken, wordForms } = request;
   const pieces = withLiteralDashes(parseSearch(request.query), true);
   if (hasInvalidOr(pieces))

@@ -1,8 +1,8 @@
 import type { DescMessage, DescMethodUnary, MessageShape } from '@bufbuild/protobuf';
 import { Code } from '@connectrpc/connect';
 import { DeviceId, OlmMachine, initAsync } from '@matrix-org/matrix-sdk-crypto-wasm';
+import type { PlainFields } from '../../wire/encode-plain.js';
 import { ClientError } from '../client-error.js';
-import type { RequestFields } from '../codec/encode-request.js';
 import { unary } from '../rpc/service-client.js';
 import type { Failover, RequestOptions, RequestRules } from '../transport/failover.js';
 import type { EncryptionHost } from './device-store.js';
@@ -109,7 +109,7 @@ export class Device {
   /** A request that bypasses the gate, which would wait for the running work. */
   async call<I extends DescMessage, O extends DescMessage>(
     method: DescMethodUnary<I, O>,
-    fields: RequestFields<MessageShape<I>>,
+    fields: PlainFields<MessageShape<I>>,
     options: RequestRules = this.options,
     failover: Failover = this.failover,
   ): Promise<MessageShape<O>> {

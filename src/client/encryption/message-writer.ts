@@ -6,8 +6,8 @@ import type { EditMessageRequest, SendMessageRequest } from '../../api/holdfast/
 import { TeamService } from '../../api/holdfast/v1/team_pb.js';
 import { encryptionLimits } from '../../model/content/encryption.js';
 import { aliasesOfAll, mentionedIn, online } from '../../model/markup/mentions.js';
+import type { PlainFields } from '../../wire/encode-plain.js';
 import { ClientError, hasReason } from '../client-error.js';
-import type { RequestFields } from '../codec/encode-request.js';
 import { requiredField } from '../codec/required-field.js';
 import { checkText } from '../rules/text-validation.js';
 import type { RequestOptions } from '../transport/failover.js';
@@ -33,7 +33,7 @@ export class MessageWriter {
     private readonly files: EncryptedFiles,
   ) {}
 
-  async send(request: RequestFields<SendMessageRequest>, options: RequestOptions): Promise<api.Message> {
+  async send(request: PlainFields<SendMessageRequest>, options: RequestOptions): Promise<api.Message> {
     const { device } = this;
     const { target, text = '', clientMessageId = '', fileIds = [], content, knownSeq } = request;
     const { replyToSeq, replyQuietly, threadSeq, alsoToGroup } = request;
@@ -44,7 +44,7 @@ export class MessageWriter {
     // Numbers mean other messages after a restore.
     const pinned = device.failover.pinGeneration();
     const envelope = { target, clientMessageId, knownSeq, replyToSeq, replyQuietly, threadSeq, alsoToGroup };
-    const store = async (encrypted: RequestFields<Encrypted>): Promise<api.Message> => {
+    const store = async (encrypted: PlainFields<Encrypted>): Promise<api.Message> => {
       const fields = { ...envelope, fileIds, content, encrypted };
       return requiredField((await device.call(rpc.sendMessage, fields, options, pinned)).message);
     };
@@ -70,7 +70,7 @@ export class MessageWriter {
     return stored;
   }
 
-  async edit(request: RequestFields<EditMessageRequest>, options: RequestOptions): Promise<api.Message> {
+  async edit(request: PlainFields<EditMessageRequest>, options: RequestOptions): Promise<api.Message> {
     const { device, reader } = this;
     const { conversationId = '', text = '', clientEditId, base } = request;
     const seq = Number(request.seq);
@@ -123,7 +123,7 @@ export class MessageWriter {
     draft: Draft,
     names: readonly string[],
     options: RequestOptions,
-  ): Promise<RequestFields<Encrypted>> {
+  ): Promise<PlainFields<Encrypted>> {
     const { device, sharing } = this;
     return device.run(options, async () => {
       const view = await sharing.settle(draft.conversationId);

@@ -1,24 +1,33 @@
-import type * as api from '../../api/holdfast/v1/incident_pb.js';
+import * as api from '../../api/holdfast/v1/incident_pb.js';
 import type { Incident, IncidentEntry } from '../../model/incidents/incident.js';
 import { isEncrypted } from '../../model/content/encryption.js';
-import { severities, statuses, visibilities } from '../../wire/incident-names.js';
-import { decodeMessage } from '../codec/decode.js';
-import { pick, pickIfSet } from '../codec/pick.js';
+import { decodePlain, ifSet } from '../../wire/decode-plain.js';
+import { decodeOptionalMessage, decodeRequiredMessage } from '../codec/decode.js';
+import { pick } from '../codec/pick.js';
 import { requiredField } from '../codec/required-field.js';
 
 export function decodeIncident(field: api.Incident | undefined): Incident {
-  const incident = requiredField(field);
-  const visibility = visibilities.nameOf(incident.visibility) ?? 'private';
-  return {
-    ...pick(incident, 'conversationId', 'title', 'handle', 'lead', 'declareTime', 'joined', 'archived'),
-    ...pick(incident, 'updateIntervalSeconds', 'announcementConversationId'),
-    ...pickIfSet(incident, 'resolveTime', 'updateDueTime', 'firstPageTime', 'firstAnswerTime'),
-    // A server could pass off an encrypted incident as public, to have its updates announced.
-    visibility: isEncrypted(incident.conversationId) ? 'encrypted' : visibility,
-    severity: severities.nameOf(incident.severity) ?? 'major',
-    status: statuses.nameOf(incident.status) ?? 'investigating',
-    ...(incident.latestUpdate && { latestUpdate: decodeMessage(incident.latestUpdate) }),
-  };
+  const incident = decodePlain(api.IncidentSchema, requiredField(field), {
+    visibility: 'private',
+    severity: 'major',
+    status: 'investigating',
+    declareTime: 0,
+    latestUpdate: decodeOptionalMessage,
+    $last: [
+      'updateIntervalSeconds',
+      'announcementConversationId',
+      'resolveTime',
+      'updateDueTime',
+      'firstPageTime',
+      'firstAnswerTime',
+      'visibility',
+      'severity',
+      'status',
+      'latestUpdate',
+    ],
+  });
+  // A server could pass off an encrypted incident as public, to have its updates announced.
+  return isEncrypted(incident.conversationId) ? { ...incident, visibility: 'encrypted' } : incident;
 }
 
 /** Undefined for a type that only newer servers know. */
@@ -26,30 +35,30 @@ export function decodeEntry(entry: api.IncidentEntry): IncidentEntry | undefined
   const common = pick(entry, 'time', 'by');
   const { case: type, value } = entry.type;
   switch (type) {
-    case 'change': {
-      const [severity, status] = [severities.nameOf(value.severity), statuses.nameOf(value.status)];
-      const { declared, lead } = value;
-      const changed = { ...(severity && { severity }), ...(status && { status }) };
-      return { ...common, type, declared, ...changed, ...(lead !== undefined && { lead }) };
-    }
+    case 'change':
+      return { ...common, type, ...decodePlain(api.IncidentChangeSchema, value) };
     case 'alert':
       return {
-        ...{ ...common, type, acknowledgedBy: value.acknowledgedBy },
-        ...pickIfSet(value, 'acknowledgeTime', 'resolveTime'),
-        ...(value.message && { message: decodeMessage(value.message) }),
-        ...(value.deleted && { deleted: true }),
+        ...common,
+        type,
+        ...decodePlain(api.IncidentAlertSchema, value, {
+          message: decodeOptionalMessage,
+          deleted: ifSet,
+          $last: ['acknowledgeTime', 'resolveTime', 'message', 'deleted'],
+        }),
       };
-    case 'page': {
-      const responders = value.responders.map((one) => ({
-        username: one.username,
-        ...pickIfSet(one, 'acknowledgeTime'),
-      }));
-      return { ...common, type, message: decodeMessage(requiredField(value.message)), responders };
-    }
-    case 'message': {
-      const message = decodeMessage(requiredField(value.message));
-      return { ...common, type, message, ...pick(value, 'update', 'inTimeline', 'followUp') };
-    }
+    case 'page':
+      return {
+        ...common,
+        type,
+        ...decodePlain(api.IncidentPageSchema, value, { message: decodeRequiredMessage }),
+      };
+    case 'message':
+      return {
+        ...common,
+        type,
+        ...decodePlain(api.IncidentMessageSchema, value, { message: decodeRequiredMessage }),
+      };
     default:
       return undefined;
   }

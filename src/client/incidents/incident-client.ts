@@ -11,7 +11,6 @@ import type {
   IncidentSeverity,
   IncidentStatus,
 } from '../../model/incidents/incident.js';
-import { marks, severities, statuses, visibilities } from '../../wire/incident-names.js';
 import type { ChatClient } from '../chat-client.js';
 import { ClientError, hasReason } from '../client-error.js';
 import type { Encryption } from '../encryption/encryption.js';
@@ -112,11 +111,7 @@ export class IncidentClient extends ServiceClient {
     mark: IncidentMark,
     { remove, ...options }: Removal = {},
   ): Promise<void> {
-    await this.repeat(
-      rpc.markIncidentMessage,
-      { conversationId, seq, mark: marks.valueOf(mark), remove },
-      options,
-    );
+    await this.repeat(rpc.markIncidentMessage, { conversationId, seq, mark, remove }, options);
   }
 
   /** A new incident gets a first message. If it is public, so does the thread of its alert. */
@@ -200,13 +195,7 @@ export class IncidentClient extends ServiceClient {
     declaration: Declaration & { readonly conversationId?: string },
     options: RequestOptions,
   ): Promise<Declared> {
-    const { severity, visibility } = declaration;
-    const request = {
-      ...declaration,
-      severity: severity && severities.valueOf(severity),
-      visibility: visibility && visibilities.valueOf(visibility),
-    };
-    const { incident, existing } = await this.repeat(rpc.declareIncident, request, options);
+    const { incident, existing } = await this.repeat(rpc.declareIncident, declaration, options);
     return { incident: decodeIncident(incident), existing };
   }
 
@@ -247,13 +236,7 @@ export class IncidentClient extends ServiceClient {
     change: IncidentChange & { readonly updateSeq?: number },
     options: RequestOptions,
   ): Promise<Incident> {
-    const { severity, status } = change;
-    const request = {
-      ...change,
-      severity: severity && severities.valueOf(severity),
-      status: status && statuses.valueOf(status),
-    };
-    return decodeIncident((await this.repeat(rpc.changeIncident, request, options)).incident);
+    return decodeIncident((await this.repeat(rpc.changeIncident, change, options)).incident);
   }
 
   private async tellChange(

@@ -1,22 +1,15 @@
-import { create } from '@bufbuild/protobuf';
 import * as api from '../../api/holdfast/v1/integration_pb.js';
 import { noJsonFields, noRules } from '../../model/content/integrations.js';
 import type {
   AlertRules,
   Integration,
   IntegrationChange,
-  IntegrationRequest,
   IntegrationTarget,
   JsonExample,
   PreviewedAlert,
 } from '../../model/content/integrations.js';
-import {
-  decodeJsonFields,
-  decodeRules,
-  encodeRules,
-  pagingNames,
-  severityNames,
-} from '../../wire/integrations.js';
+import { decodePlain } from '../../wire/decode-plain.js';
+import { decodeRules, encodeRules, severityNames } from '../../wire/integrations.js';
 import { pick, pickIfSet } from '../codec/pick.js';
 import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
 import { ServiceClient } from '../rpc/service-client.js';
@@ -78,7 +71,7 @@ export class IntegrationClient extends ServiceClient {
     { rules, jsonFields }: IntegrationChange,
     options: RequestOptions = {},
   ): Promise<Integration> {
-    const request = { conversationId, id, jsonFields, rules: rulesMessage(rules) };
+    const request = { conversationId, id, jsonFields, rules: rules && encodeRules(rules) };
     return decodeIntegration((await this.repeat(rpc.updateIntegration, request, options)).integration);
   }
 
@@ -100,7 +93,7 @@ export class IntegrationClient extends ServiceClient {
     rules?: AlertRules,
     options: RequestOptions = {},
   ): Promise<readonly PreviewedAlert[]> {
-    const request = { conversationId, id, rules: rulesMessage(rules) };
+    const request = { conversationId, id, rules: rules && encodeRules(rules) };
     return (await this.repeat(rpc.previewAlertRules, request, options)).alerts.map(decodeAlert);
   }
 
@@ -115,12 +108,8 @@ export class IntegrationClient extends ServiceClient {
     options: RequestOptions = {},
   ): Promise<JsonExample> {
     const example = await this.repeat(rpc.getJsonExample, { conversationId, id }, options);
-    return { ...pickIfSet(example, 'time'), fields: example.fields.map((one) => pick(one, 'name', 'value')) };
+    return decodePlain(api.GetJsonExampleResponseSchema, example);
   }
-}
-
-function rulesMessage(rules: AlertRules | undefined): api.AlertRules | undefined {
-  return rules && create(api.AlertRulesSchema, encodeRules(rules));
 }
 
 function decodeCreated({
@@ -131,22 +120,15 @@ function decodeCreated({
   return { integration: decodeIntegration(integration), urls, token };
 }
 
-function decodeIntegration(given: api.Integration | undefined): Integration {
-  const integration = given ?? create(api.IntegrationSchema);
-  const { paging, rules, jsonFields, lastAccepted, lastRefused } = integration;
-  return {
-    ...pick(integration, 'id', 'conversationId', 'channelTitle', 'name', 'label', 'createTime'),
-    paging: pagingNames.nameOf(paging) ?? 'all',
-    rules: rules ? decodeRules(rules) : noRules,
-    jsonFields: jsonFields ? decodeJsonFields(jsonFields) : noJsonFields,
-    ...(lastAccepted && { lastAccepted: decodeRequest(lastAccepted) }),
-    ...(lastRefused && { lastRefused: decodeRequest(lastRefused) }),
-    snsConfirmationUrl: integration.snsConfirmationUrl,
-  };
-}
-
-function decodeRequest(request: api.IntegrationRequest): IntegrationRequest {
-  return pick(request, 'time', 'format', 'problem');
+function decodeIntegration(integration: api.Integration | undefined): Integration {
+  return decodePlain(api.IntegrationSchema, integration, {
+    createTime: 0,
+    paging: 'all',
+    rules: (rules) => (rules ? decodeRules(rules) : noRules),
+    jsonFields: (fields) => (fields ? decodePlain(api.JsonFieldsSchema, fields) : noJsonFields),
+    lastAccepted: { time: 0 },
+    lastRefused: { time: 0 },
+  });
 }
 
 function decodeAlert(alert: api.PreviewedAlert): PreviewedAlert {

@@ -41,7 +41,7 @@ export class PagingProviderClient extends ServiceClient {
     secret: string | undefined,
     options: RequestOptions = {},
   ): Promise<void> {
-    const request = { provider: pagingProviderNames.valueOf(provider), settings };
+    const request = { provider, settings };
     await this.repeat(
       rpc.setPagingProvider,
       { ...request, ...(secret !== undefined && { secret }) },
@@ -51,6 +51,6 @@ export class PagingProviderClient extends ServiceClient {
 
   /** Can throw PROOF_NEEDED. */
   async remove(provider: ProviderName, options: RequestOptions = {}): Promise<void> {
-    await this.repeat(rpc.removePagingProvider, { provider: pagingProviderNames.valueOf(provider) }, options);
+    await this.repeat(rpc.removePagingProvider, { provider }, options);
   }
 }

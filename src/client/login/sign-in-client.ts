@@ -1,8 +1,10 @@
 import {
   FinishSignInResponse_State as State,
+  ListLinksResponseSchema,
   PasswordLogins,
   SignInService,
 } from '../../api/holdfast/v1/sign_in_pb.js';
+import { decodePlain } from '../../wire/decode-plain.js';
 import { clientKinds } from '../../wire/names.js';
 import type { ChatClient, DeviceInfo, Login } from '../chat-client.js';
 import { pick, pickIfSet } from '../codec/pick.js';
@@ -106,12 +108,13 @@ export class SignInClient extends ServiceClient {
     await this.once(rpc.finishLink, proof, options);
   }
 
-  async links(options: RequestOptions = {}) {
+  async links(options: RequestOptions = {}): Promise<{
+    readonly links: readonly SignInLink[];
+    readonly hasPassword: boolean;
+    readonly mayUsePassword: boolean;
+  }> {
     const reply = await this.repeat(rpc.listLinks, {}, options);
-    const links = reply.links.map((link): SignInLink =>
-      pick(link, 'id', 'providerName', 'label', 'createTime'),
-    );
-    return { links, ...pick(reply, 'hasPassword', 'mayUsePassword') };
+    return decodePlain(ListLinksResponseSchema, reply, { links: { createTime: 0 } });
   }
 
   async removeLink(id: string, options: RequestOptions = {}): Promise<void> {

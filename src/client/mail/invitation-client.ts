@@ -1,7 +1,8 @@
 import { EmailInvitationService } from '../../api/holdfast/v1/email_invitation_pb.js';
-import type * as api from '../../api/holdfast/v1/email_invitation_pb.js';
-import { inviteOutcomes, inviteeStates, skipReasons } from '../../model/content/invitees.js';
+import * as api from '../../api/holdfast/v1/email_invitation_pb.js';
+import { inviteOutcomes, inviteeStates } from '../../model/content/invitees.js';
 import type * as model from '../../model/content/invitees.js';
+import { decodePlain, ifSet, omitted } from '../../wire/decode-plain.js';
 import { serviceRoles } from '../../wire/service-names.js';
 import { decodeTime } from '../codec/decode-time.js';
 import { pick } from '../codec/pick.js';
@@ -37,21 +38,13 @@ export class InvitationClient extends ServiceClient {
   async readList(content: Uint8Array, options: RequestOptions = {}): Promise<model.AddressList> {
     // Servers of 0.6.0 need the flag.
     const request = { content, knowsGuests: true };
-    const { people, skipped, ignoredColumns } = await this.repeat(rpc.readAddressList, request, {
-      ...options,
-      deadline,
+    const reply = await this.repeat(rpc.readAddressList, request, { ...options, deadline });
+    return decodePlain(api.ReadAddressListResponseSchema, reply, {
+      people: { guest: ifSet },
+      skipped: { reason: 'noAddress', status: ifSet, person: { guest: ifSet } },
+      knowsGuests: omitted,
+      $last: ['skipped'],
     });
-    return {
-      people: people.map(decodePerson),
-      ignoredColumns: ignoredColumns.map((one) => pick(one, 'number', 'title', 'example')),
-      skipped: skipped.map(({ line, text, reason, status, person }) => ({
-        line,
-        text,
-        reason: skipReasons[reason - 1] ?? 'noAddress',
-        ...(status !== '' && { status }),
-        ...(person && { person: decodePerson(person) }),
-      })),
-    };
   }
 
   /** After a failure, some people may have been invited. */
@@ -69,12 +62,8 @@ export class InvitationClient extends ServiceClient {
     }));
   }
 
-  async list(
-    { state, ...query }: model.InviteeQuery,
-    options: RequestOptions = {},
-  ): Promise<model.InviteePage> {
-    const request = { ...query, state: state && inviteeStates.indexOf(state) + 1 };
-    const reply = await this.repeat(rpc.listInvitees, request, { ...options, deadline });
+  async list(query: model.InviteeQuery, options: RequestOptions = {}): Promise<model.InviteePage> {
+    const reply = await this.repeat(rpc.listInvitees, query, { ...options, deadline });
     return {
       ...pick(reply, 'nextPageToken', 'waiting', 'mailAvailable', 'delay'),
       items: reply.invitees.map((one) => ({
@@ -103,6 +92,5 @@ export class InvitationClient extends ServiceClient {
 }
 
 function decodePerson(person: api.AddressedPerson | undefined): model.AddressedPerson {
-  const { address = '', name = '', username = '' } = person ?? {};
-  return { address, name, username, ...(person?.guest && { guest: true }) };
+  return decodePlain(api.AddressedPersonSchema, person, { guest: ifSet });
 }

@@ -2,9 +2,10 @@ import { Code, createRouterTransport } from '@connectrpc/connect';
 import { expect, it, onTestFinished } from 'vitest';
 import { plainRandom, refusal } from '../../../test/testkit/client/scripted-servers.js';
 import { FakeClock } from '../../../test/testkit/time/fake-clock.js';
-import { OnCallService } from '../../api/holdfast/v1/on_call_pb.js';
+import { OnCallService, ScheduleCalendarSchema, ScheduleSchema } from '../../api/holdfast/v1/on_call_pb.js';
 import type { ScheduleCalendar, Shift } from '../../model/content/on-call.js';
 import { day, hour, minute } from '../../platform/time/durations.js';
+import { encodePlain } from '../../wire/encode-plain.js';
 import { encodeCalendar, encodeSchedule } from '../../wire/on-call.js';
 import { Listeners } from '../async/listeners.js';
 import { ChatClient } from '../chat-client.js';
@@ -55,9 +56,9 @@ function setUp() {
     service(OnCallService, {
       listSchedules: () =>
         server.isFull
-          ? { schedules: [encodeSchedule(respond('list').schedule)] }
-          : { calendars: [encodeCalendar(respond('list'))] },
-      getSchedule: () => ({ calendar: encodeCalendar(respond('get')) }),
+          ? { schedules: [encodePlain(ScheduleSchema, encodeSchedule(respond('list').schedule))] }
+          : { calendars: [encodePlain(ScheduleCalendarSchema, encodeCalendar(respond('list')))] },
+      getSchedule: () => ({ calendar: encodePlain(ScheduleCalendarSchema, encodeCalendar(respond('get'))) }),
     }),
   );
   const client = ChatClient.create({

@@ -1,7 +1,8 @@
 import { OnCallReportService } from '../../api/holdfast/v1/on_call_report_pb.js';
-import type * as api from '../../api/holdfast/v1/on_call_report_pb.js';
+import * as api from '../../api/holdfast/v1/on_call_report_pb.js';
 import { defaultWorkingHours, emptySplit } from '../../model/content/on-call-report.js';
 import type { OnCallReport, ReportLimits, ReportRequest, Split } from '../../model/content/on-call-report.js';
+import { decodePlain } from '../../wire/decode-plain.js';
 import { pick, pickIfSet } from '../codec/pick.js';
 import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
 import { ServiceClient } from '../rpc/service-client.js';
@@ -43,9 +44,5 @@ function decodeSplit({ working, night, weekend }: Split = emptySplit): Split {
 }
 
 function decodeLimits(limits: api.ReportLimits | undefined): ReportLimits {
-  if (!limits) return { channelCount: 0, retention: false, incompleteSchedules: [], outdatedZones: [] };
-  return {
-    ...pick(limits, 'channelCount', 'retention', 'incompleteSchedules', 'outdatedZones'),
-    ...pickIfSet(limits, 'pagesStartTime'),
-  };
+  return decodePlain(api.ReportLimitsSchema, limits, { $last: ['pagesStartTime'] });
 }

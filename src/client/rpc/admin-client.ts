@@ -1,9 +1,12 @@
-import { AdminService } from '../../api/holdfast/v1/admin_pb.js';
+import {
+  AdminService,
+  OpenSystemChannelResponseSchema,
+  SetupStepSchema,
+} from '../../api/holdfast/v1/admin_pb.js';
 import type * as api from '../../api/holdfast/v1/admin_pb.js';
 import type { ServiceSetup, SetupChange } from '../../model/service-setup.js';
-import { layouts } from '../../wire/layouts.js';
-import { setupStepNames } from '../../wire/setup-steps.js';
-import { registrations, secondFactorRules, serviceRoles } from '../../wire/service-names.js';
+import { decodePlain, omitted } from '../../wire/decode-plain.js';
+import { namesOf } from '../../wire/enum-names.js';
 import { ClientError } from '../client-error.js';
 import {
   decodeAuditEntry,
@@ -94,8 +97,7 @@ export class AdminClient extends ServiceClient<Requester> {
     request: { readonly username: string; readonly role: ServiceRole },
     options: RequestOptions = {},
   ): Promise<ManagedAccount> {
-    const query = { username: request.username, role: serviceRoles.valueOf(request.role) };
-    return decodeManagedAccount(await this.repeat(rpc.setServiceRole, query, options));
+    return decodeManagedAccount(await this.repeat(rpc.setServiceRole, request, options));
   }
 
   /**
@@ -191,11 +193,8 @@ export class AdminClient extends ServiceClient<Requester> {
       readonly contact: boolean;
     }[];
   }> {
-    const { conversationId, recipients } = await this.repeat(rpc.openSystemChannel, {}, options);
-    return {
-      conversationId,
-      recipients: recipients.map((one) => pick(one, 'username', 'push', 'email', 'contact')),
-    };
+    const reply = await this.repeat(rpc.openSystemChannel, {}, options);
+    return decodePlain(OpenSystemChannelResponseSchema, reply, { recipients: { accountId: omitted } });
   }
 
   /** Pages the system channel. Returns the number of the test message. */
@@ -264,12 +263,7 @@ export class AdminClient extends ServiceClient<Requester> {
 
   /** Changes only the settings in the request. */
   async updateSettings(change: SettingsChange, options: RequestOptions = {}): Promise<ServiceSettings> {
-    const settings = {
-      ...change,
-      secondFactor: change.secondFactor && secondFactorRules.valueOf(change.secondFactor),
-      registration: change.registration && registrations.valueOf(change.registration),
-    };
-    const reply = await this.repeat(rpc.updateServiceSettings, { settings }, options);
+    const reply = await this.repeat(rpc.updateServiceSettings, { settings: change }, options);
     return decodeServiceSettings(reply.settings);
   }
 
@@ -284,8 +278,7 @@ export class AdminClient extends ServiceClient<Requester> {
     } = {},
     options: RequestOptions = {},
   ): Promise<ServiceInvitation & { readonly link: string }> {
-    const query = { ...request, role: request.role && serviceRoles.valueOf(request.role) };
-    const { invitation, link } = await this.repeat(rpc.createServiceInvitation, query, options);
+    const { invitation, link } = await this.repeat(rpc.createServiceInvitation, request, options);
     return { ...decodeServiceInvitation(requiredField(invitation)), link };
   }
 
@@ -299,17 +292,8 @@ export class AdminClient extends ServiceClient<Requester> {
     return (await this.repeat(rpc.getServiceSetup, {}, options)).allowsEncryption;
   }
 
-  async updateSetup(
-    { name, defaultLayout, defaultGroups, completeStep, finishGuide }: SetupChange,
-    options: RequestOptions = {},
-  ): Promise<ServiceSetup> {
-    const query = {
-      name,
-      defaultLayout: defaultLayout && layouts.valueOf(defaultLayout),
-      defaultGroups: defaultGroups && { groups: defaultGroups },
-      completeStep: completeStep && setupStepNames.valueOf(completeStep),
-      finishGuide,
-    };
+  async updateSetup(change: SetupChange, options: RequestOptions = {}): Promise<ServiceSetup> {
+    const query = { ...change, defaultGroups: change.defaultGroups && { groups: change.defaultGroups } };
     return decodeSetup(await this.repeat(rpc.updateServiceSetup, query, options));
   }
 
@@ -420,7 +404,9 @@ function encodeSubject(subject: HoldSubject) {
 function decodeSetup(response: api.GetServiceSetupResponse | api.UpdateServiceSetupResponse): ServiceSetup {
   const setup = requiredField(response.setup);
   const defaultGroups = setup.defaultGroups.map((group) => pick(group, 'id', 'title', 'handle', 'effective'));
-  const completedSteps = setup.guide?.completedSteps.flatMap((step) => setupStepNames.nameOf(step) ?? []);
+  const completedSteps = setup.guide?.completedSteps.flatMap(
+    (step) => namesOf(SetupStepSchema).nameOf(step) ?? [],
+  );
   return {
     ...decodeServiceInfo(setup.name, setup.defaultLayout),
     defaultGroups,
@@ -429,5 +415,5 @@ function decodeSetup(response: api.GetServiceSetupResponse | api.UpdateServiceSe
 }
 
 function encodeNewAccount({ username, password, role, displayName }: NewAccount) {
-  return { username, password, displayName, role: role && serviceRoles.valueOf(role) };
+  return { username, password, displayName, role };
 }

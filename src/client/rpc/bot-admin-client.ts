@@ -1,13 +1,11 @@
 import type { BotCredential as ApiCredential } from '../../api/holdfast/v1/bot_admin_pb.js';
-import { BotAdminService } from '../../api/holdfast/v1/bot_admin_pb.js';
-import type {
-  BotCredential,
-  BotMaker,
-  BotRevocation,
-  MakerChoice,
-  ManagedBot,
-} from '../../model/managed-bots.js';
-import { decodeTime } from '../codec/decode-time.js';
+import {
+  BotAdminService,
+  BotCredentialSchema,
+  ManagedBotSchema,
+} from '../../api/holdfast/v1/bot_admin_pb.js';
+import type { BotCredential, BotRevocation, MakerChoice, ManagedBot } from '../../model/managed-bots.js';
+import { decodePlain, ifSet } from '../../wire/decode-plain.js';
 import type { ExtensibleClient } from '../transport/failover.js';
 import { ServiceClient } from './service-client.js';
 
@@ -23,13 +21,13 @@ export class BotAdminClient extends ServiceClient {
 
   async list(): Promise<readonly ManagedBot[]> {
     const { bots } = await this.repeat(rpc.listManagedBots, {});
-    return bots.map(({ username, maker, groups, useTime, credentials }) => ({
-      username,
-      groups,
-      ...decodeMaker(maker),
-      useTime: useTime ? decodeTime(useTime) : null,
-      credentials: credentials.map(decodeCredential),
-    }));
+    return bots.map((bot) =>
+      decodePlain(ManagedBotSchema, bot, {
+        useTime: null,
+        credentials: (all) => all.map(decodeCredential),
+        $last: ['maker', 'useTime', 'credentials'],
+      }),
+    );
   }
 
   /** Ends all tokens and hooks that a person has made. */
@@ -43,10 +41,6 @@ export class BotAdminClient extends ServiceClient {
   }
 }
 
-function decodeMaker(maker: BotMaker | undefined): { maker?: BotMaker } {
-  return maker ? { maker: { accountId: maker.accountId, username: maker.username } } : {};
-}
-
-function decodeCredential({ bot, isHook, name, maker, creatorGone }: ApiCredential): BotCredential {
-  return { bot, isHook, name, ...decodeMaker(maker), ...(creatorGone && { creatorGone }) };
+function decodeCredential(credential: ApiCredential): BotCredential {
+  return decodePlain(BotCredentialSchema, credential, { creatorGone: ifSet });
 }

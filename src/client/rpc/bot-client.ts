@@ -1,5 +1,12 @@
 import { create } from '@bufbuild/protobuf';
-import { BotSchema, BotService, BotTokenSchema, HookSchema } from '../../api/holdfast/v1/bot_pb.js';
+import {
+  BotReachSchema,
+  BotSchema,
+  BotScopeSchema,
+  BotService,
+  BotTokenSchema,
+  HookSchema,
+} from '../../api/holdfast/v1/bot_pb.js';
 import type { Bot as ApiBot, BotToken as ApiToken, Hook as ApiHook } from '../../api/holdfast/v1/bot_pb.js';
 import type {
   Bot,
@@ -10,7 +17,8 @@ import type {
   HookSettings,
   NewBotToken,
 } from '../../model/bots.js';
-import { eventNames, reachNames, scopeNames } from '../../wire/bot-names.js';
+import { decodePlain, ifSet } from '../../wire/decode-plain.js';
+import { namesOf } from '../../wire/enum-names.js';
 import { pick, pickIfSet } from '../codec/pick.js';
 import type { ExtensibleClient, Failover } from '../transport/failover.js';
 import { ServiceClient } from './service-client.js';
@@ -92,8 +100,8 @@ export class BotClient extends ServiceClient {
     const { info, token, webhookUrls } = await this.once(rpc.createBotToken, {
       ...this.#group,
       name,
-      scope: scopeNames.valueOf(scope),
-      reach: reachNames.valueOf(options.reach ?? 'home'),
+      scope,
+      reach: options.reach ?? 'home',
       label,
       urgentAlerts,
       urgent,
@@ -106,8 +114,7 @@ export class BotClient extends ServiceClient {
   }
 
   async createHook(name: string, wish: HookSettings): Promise<Hook & { readonly secret: string }> {
-    const events = wish.events.map((one) => eventNames.valueOf(one));
-    const { hook, secret } = await this.once(rpc.createHook, { ...wish, ...this.#group, name, events });
+    const { hook, secret } = await this.once(rpc.createHook, { ...wish, ...this.#group, name });
     return { ...decodeHook(hook), secret };
   }
 
@@ -120,30 +127,33 @@ export class BotClient extends ServiceClient {
   }
 }
 
-function decodeBot(bot: ApiBot = create(BotSchema)): Bot {
-  return {
-    ...pick(bot, 'accountId', 'username', 'createTime', 'reads', 'commands'),
-    tokens: bot.tokens.map(decodeToken),
-    hooks: bot.hooks.map(decodeHook),
-    ...pickIfSet(bot, 'available', 'external', 'displayName'),
-  };
+function decodeBot(bot: ApiBot | undefined): Bot {
+  return decodePlain(BotSchema, bot, {
+    createTime: 0,
+    tokens: (tokens) => tokens.map(decodeToken),
+    hooks: (hooks) => hooks.map(decodeHook),
+    available: ifSet,
+    external: ifSet,
+    displayName: ifSet,
+    $last: ['commands', 'tokens', 'hooks', 'available', 'external', 'displayName'],
+  });
 }
 
 function decodeToken(token: ApiToken = create(BotTokenSchema)): BotToken {
   return {
     id: token.id,
     // A scope of a newer server may permit anything.
-    scope: scopeNames.nameOf(token.scope) ?? 'manage',
+    scope: namesOf(BotScopeSchema).nameOf(token.scope) ?? 'manage',
     ...pick(token, 'label', 'createTime'),
-    ...(reachNames.nameOf(token.reach) === 'all' && { reach: 'all' as const }),
+    ...(namesOf(BotReachSchema).nameOf(token.reach) === 'all' && { reach: 'all' as const }),
     ...pickIfSet(token, 'urgentAlerts', 'urgent', 'creatorGone'),
   };
 }
 
-function decodeHook(hook: ApiHook = create(HookSchema)): Hook {
-  return {
-    ...pick(hook, 'id', 'url', 'command', 'withBots', 'problem', 'stopped', 'lastNumber', 'createTime'),
-    ...pickIfSet(hook, 'creatorGone'),
-    events: hook.events.flatMap((one) => eventNames.nameOf(one) ?? []),
-  };
+function decodeHook(hook: ApiHook | undefined): Hook {
+  return decodePlain(HookSchema, hook, {
+    createTime: 0,
+    creatorGone: ifSet,
+    $last: ['lastNumber', 'createTime', 'creatorGone', 'events'],
+  });
 }

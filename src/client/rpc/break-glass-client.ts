@@ -1,6 +1,6 @@
-import { BreakGlassService } from '../../api/holdfast/v1/break_glass_pb.js';
+import { BreakGlassService, ListBreakGlassResponseSchema } from '../../api/holdfast/v1/break_glass_pb.js';
 import type { BreakGlassPerson } from '../../model/break-glass.js';
-import { pick } from '../codec/pick.js';
+import { decodePlain } from '../../wire/decode-plain.js';
 import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
 import { ServiceClient } from './service-client.js';
 
@@ -17,10 +17,7 @@ export class BreakGlassClient extends ServiceClient {
   /** For administrators. */
   async list(options: RequestOptions = {}): Promise<BreakGlassList> {
     const reply = await this.repeat(rpc.listBreakGlass, {}, options);
-    const people = reply.people.map((one) =>
-      pick(one, 'username', 'hasPasskey', 'passkeyTested', 'eligible'),
-    );
-    return { people, hasProvider: reply.hasProvider };
+    return decodePlain(ListBreakGlassResponseSchema, reply);
   }
 
   /** For owners. */

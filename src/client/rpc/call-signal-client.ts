@@ -1,6 +1,5 @@
 import { CallService } from '../../api/holdfast/v1/call_pb.js';
 import type { CallSettings, OwnCallSignal, RingRequest } from '../../model/calls.js';
-import { ringStates } from '../../wire/ring-state.js';
 import { pick } from '../codec/pick.js';
 import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
 import { ServiceClient } from './service-client.js';
@@ -39,7 +38,7 @@ export class CallSignalClient extends ServiceClient {
   }
 
   /** Starts or ends the push notification that rings a member into a channel's call. */
-  async ring({ state, ...member }: RingRequest, options: RequestOptions = {}): Promise<void> {
-    await this.repeat(rpc.ringMember, { ...member, state: ringStates.valueOf(state) }, options);
+  async ring(request: RingRequest, options: RequestOptions = {}): Promise<void> {
+    await this.repeat(rpc.ringMember, request, options);
   }
 }

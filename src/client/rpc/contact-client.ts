@@ -6,7 +6,7 @@ import type {
   PagingStatus,
   PagingUpdate,
 } from '../../model/content/contact-methods.js';
-import { contactKindNames, decodeContacts, decodePagingStatus } from '../../wire/contact-methods.js';
+import { decodeContacts, decodePagingStatus } from '../../wire/contact-methods.js';
 import { requiredField } from '../codec/required-field.js';
 import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
 import { ServiceClient } from './service-client.js';
@@ -48,8 +48,7 @@ export class ContactClient extends ServiceClient {
     method: NewContactMethod,
     options: RequestOptions = {},
   ): Promise<{ readonly id: string; readonly contacts: Contacts }> {
-    const request = { ...method, kind: contactKindNames.valueOf(method.kind) };
-    const { id, contacts } = await this.once(rpc.addContactMethod, request, options);
+    const { id, contacts } = await this.once(rpc.addContactMethod, method, options);
     return { id, contacts: decodeContacts(requiredField(contacts)) };
   }
 

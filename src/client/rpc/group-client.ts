@@ -4,7 +4,7 @@ import { isEncrypted } from '../../model/content/encryption.js';
 import { ClientError } from '../client-error.js';
 import { decodeInvitation, decodeMember, decodeSummary } from '../codec/decode-group.js';
 import { decodeConversation } from '../codec/decode.js';
-import { encodeHistory, encodeRole, encodeSettings } from '../codec/encode.js';
+import { encodeHistory, encodeSettings } from '../codec/encode.js';
 import { requiredField } from '../codec/required-field.js';
 import type { RequestOptions, RequestRules, ServerRequest } from '../transport/failover.js';
 import type {
@@ -141,8 +141,7 @@ export class GroupClient extends ServiceClient {
     request: Membership & { readonly role: MemberRole },
     options: RequestOptions = {},
   ): Promise<Conversation> {
-    const query = { ...request, role: encodeRole(request.role) };
-    return conversationIn(await this.repeat(rpc.setRole, query, options));
+    return conversationIn(await this.repeat(rpc.setRole, request, options));
   }
 
   /**

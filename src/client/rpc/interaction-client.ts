@@ -9,7 +9,6 @@ import type {
   PressRequest,
   SlashCommand,
 } from '../../model/content/interactions.js';
-import { encodeButton } from '../../wire/content.js';
 import { decodeEphemeral, decodePress } from '../../wire/interactions.js';
 import { pick } from '../codec/pick.js';
 import { requiredField } from '../codec/required-field.js';
@@ -50,13 +49,11 @@ export class InteractionClient extends ServiceClient {
   }
 
   async postEphemeral(post: EphemeralPost, options: RequestOptions = {}): Promise<EphemeralReply> {
-    const request = { ...post, buttons: post.buttons?.map(encodeButton) };
-    return decodeEphemeral(requiredField((await this.repeat(rpc.postEphemeral, request, options)).reply));
+    return decodeEphemeral(requiredField((await this.repeat(rpc.postEphemeral, post, options)).reply));
   }
 
   async replaceEphemeral(change: EphemeralChange, options: RequestOptions = {}): Promise<EphemeralReply> {
-    const request = { ...change, buttons: change.buttons?.map(encodeButton) };
-    return decodeEphemeral(requiredField((await this.repeat(rpc.replaceEphemeral, request, options)).reply));
+    return decodeEphemeral(requiredField((await this.repeat(rpc.replaceEphemeral, change, options)).reply));
   }
 
   /** The replies for the user in all conversations, oldest first. List again on `ephemeralChanged`. */

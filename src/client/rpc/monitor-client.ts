@@ -1,4 +1,3 @@
-import { create } from '@bufbuild/protobuf';
 import * as api from '../../api/holdfast/v1/monitor_pb.js';
 import type {
   AlertSource,
@@ -10,8 +9,9 @@ import type {
   MonitorTarget,
   NewMaintenanceWindow,
 } from '../../model/content/monitors.js';
-import { heartbeatProblems, heartbeatStates, sourceKinds } from '../../wire/monitor-names.js';
-import { pick, pickIfSet } from '../codec/pick.js';
+import { decodePlain, ifSet, omitted } from '../../wire/decode-plain.js';
+import { namesOf } from '../../wire/enum-names.js';
+import { pick } from '../codec/pick.js';
 import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
 import { ServiceClient } from './service-client.js';
 
@@ -88,7 +88,9 @@ export class MonitorClient extends ServiceClient {
 
   async listSources(conversationId: string, options: RequestOptions = {}): Promise<AlertSources> {
     const reply = await this.repeat(rpc.listAlertSources, { conversationId }, options);
-    const sources = reply.sources.filter(({ kind }) => sourceKinds.nameOf(kind)).map(decodeSource);
+    const sources = reply.sources
+      .filter(({ kind }) => namesOf(api.AlertSourceKindSchema).nameOf(kind))
+      .map(decodeSource);
     return { ...pick(reply, 'canStartMaintenance', 'canCreateHeartbeat'), sources };
   }
 
@@ -106,7 +108,7 @@ export class MonitorClient extends ServiceClient {
     const id = Array.from(crypto.getRandomValues(new Uint8Array(8)), (byte) => (byte % 36).toString(36)).join(
       '',
     );
-    const source = { kind: sourceKinds.valueOf(wanted.source.kind), id: wanted.source.id };
+    const source = { kind: wanted.source.kind, id: wanted.source.id };
     return decodeWindow(
       (await this.repeat(rpc.startMaintenanceWindow, { ...wanted, id, source }, options)).window,
     );
@@ -117,29 +119,35 @@ export class MonitorClient extends ServiceClient {
   }
 }
 
-function decodeMonitor(given: api.HeartbeatMonitor | undefined): HeartbeatMonitor {
-  const monitor = given ?? create(api.HeartbeatMonitorSchema);
-  const problem = heartbeatProblems.nameOf(monitor.problem);
-  return {
-    ...pick(monitor, 'id', 'conversationId', 'channelTitle', 'name', 'periodSeconds', 'graceSeconds'),
-    ...pick(monitor, 'failed', 'excusedCount', 'canManage', 'canStartMaintenance'),
-    ...pickIfSet(monitor, 'lastCallTime', 'deadline', 'downTime', 'maintenanceEndTime'),
-    ...pickIfSet(monitor, 'cron', 'timeZone', 'startTime'),
-    state: heartbeatStates.nameOf(monitor.state) ?? 'waiting',
-    ...(problem && { problem }),
-  };
+function decodeMonitor(monitor: api.HeartbeatMonitor | undefined): HeartbeatMonitor {
+  return decodePlain(api.HeartbeatMonitorSchema, monitor, {
+    state: 'waiting',
+    urlVersion: omitted,
+    cron: ifSet,
+    timeZone: ifSet,
+    $last: [
+      'lastCallTime',
+      'deadline',
+      'downTime',
+      'maintenanceEndTime',
+      'cron',
+      'timeZone',
+      'startTime',
+      'state',
+      'problem',
+    ],
+  });
 }
 
-function decodeSource(given: api.AlertSource | undefined): AlertSource {
-  const { kind, id, name } = given ?? create(api.AlertSourceSchema);
-  return { kind: sourceKinds.nameOf(kind) ?? 'bot', id, name };
+function decodeSource(source: api.AlertSource | undefined): AlertSource {
+  return decodePlain(api.AlertSourceSchema, source, { kind: 'bot' });
 }
 
-function decodeWindow(given: api.MaintenanceWindow | undefined): MaintenanceWindow {
-  const window = given ?? create(api.MaintenanceWindowSchema);
-  return {
-    ...pick(window, 'id', 'conversationId', 'channelTitle', 'startTime', 'endTime', 'reason', 'creator'),
-    ...pick(window, 'active', 'canEnd'),
-    source: decodeSource(window.source),
-  };
+function decodeWindow(window: api.MaintenanceWindow | undefined): MaintenanceWindow {
+  return decodePlain(api.MaintenanceWindowSchema, window, {
+    startTime: 0,
+    endTime: 0,
+    source: decodeSource,
+    $last: ['source'],
+  });
 }

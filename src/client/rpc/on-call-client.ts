@@ -1,4 +1,4 @@
-import { OnCallService } from '../../api/holdfast/v1/on_call_pb.js';
+import { GetOnCallSettingsResponseSchema, OnCallService } from '../../api/holdfast/v1/on_call_pb.js';
 import type {
   EditTiming,
   NewOverride,
@@ -11,13 +11,14 @@ import type {
   ScheduleSettings,
   ShiftPart,
 } from '../../model/content/on-call.js';
+import { decodePlain } from '../../wire/decode-plain.js';
 import {
   decodeCalendar,
   decodeOverride,
   decodeSchedule,
   decodeShift,
+  encodePeriod,
   encodeSettings,
-  encodeShiftPart,
 } from '../../wire/on-call.js';
 import { pick } from '../codec/pick.js';
 import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
@@ -123,7 +124,7 @@ export class OnCallClient extends ServiceClient {
 
   /** To give a shift to somebody else, pass it with their username. */
   async override(name: string, shift: NewOverride, options: RequestOptions = {}): Promise<Override> {
-    const request = { name, shift: encodeShiftPart(shift), replaces: shift.replaces ?? '' };
+    const request = { name, shift: encodePeriod(shift), replaces: shift.replaces ?? '' };
     return decodeOverride((await this.once(rpc.addOverride, request, options)).override);
   }
 
@@ -138,13 +139,13 @@ export class OnCallClient extends ServiceClient {
     second: ShiftPart,
     options: RequestOptions = {},
   ): Promise<readonly Override[]> {
-    const request = { name, first: encodeShiftPart(first), second: encodeShiftPart(second) };
+    const request = { name, first: encodePeriod(first), second: encodePeriod(second) };
     return (await this.once(rpc.swapShifts, request, options)).overrides.map(decodeOverride);
   }
 
   async settings(options: RequestOptions = {}): Promise<OnCallSettings> {
-    const { leadMinutes, feeds } = await this.repeat(rpc.getOnCallSettings, {}, options);
-    return { leadMinutes, feeds: feeds.map((feed) => pick(feed, 'schedule', 'createTime')) };
+    const reply = await this.repeat(rpc.getOnCallSettings, {}, options);
+    return decodePlain(GetOnCallSettingsResponseSchema, reply, { feeds: { createTime: 0 } });
   }
 
   /** 0 turns reminders off. */

@@ -1,5 +1,9 @@
-import { AdminService } from '../../api/holdfast/v1/admin_pb.js';
-import { pick, pickIfSet } from '../codec/pick.js';
+import {
+  AdminService,
+  GetOverviewResponseSchema,
+  UnreachablePeopleSchema,
+} from '../../api/holdfast/v1/admin_pb.js';
+import { decodePlain } from '../../wire/decode-plain.js';
 import { requiredField } from '../codec/required-field.js';
 import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
 import type { Time } from '../types.js';
@@ -43,12 +47,10 @@ export class OverviewClient extends ServiceClient {
   /** Throws ADMINISTRATORS_ONLY, and the errors of `ChatClient`. */
   async get(options: RequestOptions = {}): Promise<Overview> {
     const reply = await this.repeat(rpc.getOverview, {}, { deadline, ...options });
-    const people = requiredField(reply.unreachable);
-    return {
-      ...pick(reply, 'alertWebhook', 'heartbeat'),
-      ...pickIfSet(reply, 'manualBackupTime'),
-      ...(reply.lastDrill && { lastDrill: pick(reply.lastDrill, 'createTime', 'people', 'answered') }),
-      unreachable: pick(people, 'usernames', 'count', 'adminCount', 'reachableAdminCount', 'partial'),
-    };
+    return decodePlain(GetOverviewResponseSchema, reply, {
+      lastDrill: { createTime: 0 },
+      unreachable: (people) => decodePlain(UnreachablePeopleSchema, requiredField(people)),
+      $last: ['manualBackupTime', 'lastDrill', 'unreachable'],
+    });
   }
 }

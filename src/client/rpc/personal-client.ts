@@ -1,6 +1,6 @@
-import { PersonalService } from '../../api/holdfast/v1/personal_pb.js';
-import { sections } from '../../wire/names.js';
-import { decodeDraft, decodeMessage } from '../codec/decode.js';
+import { PersonalService, SavedMessageSchema } from '../../api/holdfast/v1/personal_pb.js';
+import { decodePlain } from '../../wire/decode-plain.js';
+import { decodeDraft, decodeOptionalMessage } from '../codec/decode.js';
 import { pick } from '../codec/pick.js';
 import { requiredField } from '../codec/required-field.js';
 import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
@@ -41,7 +41,7 @@ export class PersonalClient extends ServiceClient {
 
   /** Pins or archives the conversation, or puts it back among the others. */
   async setSection(conversationId: string, section: Section, options: RequestOptions = {}): Promise<void> {
-    await this.repeat(rpc.setSection, { conversationId, section: sections.valueOf(section) }, options);
+    await this.repeat(rpc.setSection, { conversationId, section }, options);
   }
 
   /**
@@ -77,10 +77,9 @@ export class PersonalClient extends ServiceClient {
   /** Most recently saved first. */
   async listSaved(request: PageRequest = {}, options: RequestOptions = {}): Promise<Page<SavedMessage>> {
     const { messages, nextPageToken } = await this.repeat(rpc.listSaved, request, options);
-    const items = messages.map((saved) => ({
-      ...pick(saved, 'conversationId', 'seq', 'saveTime'),
-      ...(saved.message && { message: decodeMessage(saved.message) }),
-    }));
+    const items = messages.map((saved) =>
+      decodePlain(SavedMessageSchema, saved, { saveTime: 0, message: decodeOptionalMessage }),
+    );
     return { items, nextPageToken };
   }
 }

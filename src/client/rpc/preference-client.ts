@@ -1,6 +1,7 @@
+import { LayoutSchema } from '../../api/holdfast/v1/account_pb.js';
 import { PreferenceService } from '../../api/holdfast/v1/preference_pb.js';
 import type { Layout, Preferences } from '../../model/layout.js';
-import { layouts } from '../../wire/layouts.js';
+import { namesOf } from '../../wire/enum-names.js';
 import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
 import { ServiceClient } from './service-client.js';
 
@@ -16,12 +17,12 @@ export class PreferenceClient extends ServiceClient {
   }
 
   async get(options: RequestOptions = {}): Promise<Preferences> {
-    const layout = layouts.nameOf((await this.repeat(rpc.getPreferences, {}, options)).layout);
+    const layout = namesOf(LayoutSchema).nameOf((await this.repeat(rpc.getPreferences, {}, options)).layout);
     return layout ? { layout } : {};
   }
 
   /** Undefined: the service's default. */
   async setLayout(layout: Layout | undefined, options: RequestOptions = {}): Promise<void> {
-    await this.repeat(rpc.setLayout, { layout: layout && layouts.valueOf(layout) }, options);
+    await this.repeat(rpc.setLayout, { layout }, options);
   }
 }

@@ -1,4 +1,4 @@
-import { ReminderService } from '../../api/holdfast/v1/reminder_pb.js';
+import { ListRemindersResponseSchema, ReminderService } from '../../api/holdfast/v1/reminder_pb.js';
 import type {
   AnyReminder,
   AnyReminderTarget,
@@ -6,8 +6,8 @@ import type {
   ReminderRequest,
   TextReminderRequest,
 } from '../../model/reminder.js';
-import { decodeMessage } from '../codec/decode.js';
-import { pick } from '../codec/pick.js';
+import { decodePlain } from '../../wire/decode-plain.js';
+import { decodeOptionalMessage } from '../codec/decode.js';
 import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
 import { ServiceClient } from './service-client.js';
 
@@ -46,13 +46,12 @@ export class ReminderClient extends ServiceClient {
 
   /** Also those with their own text. */
   async listAll(options: RequestOptions = {}): Promise<readonly AnyReminder[]> {
-    const { reminders, textReminders } = await this.repeat(rpc.listReminders, {}, options);
-    const ofMessages = reminders.map((reminder) => ({
-      ...pick(reminder, 'conversationId', 'seq', 'remindTime', 'due'),
-      ...(reminder.message && { message: decodeMessage(reminder.message) }),
-    }));
-    const ofTexts = textReminders.map((one) => pick(one, 'id', 'text', 'remindTime', 'due'));
-    return [...ofMessages, ...ofTexts].sort((a, b) => a.remindTime - b.remindTime);
+    const { reminders, textReminders } = decodePlain(
+      ListRemindersResponseSchema,
+      await this.repeat(rpc.listReminders, {}, options),
+      { reminders: { remindTime: 0, message: decodeOptionalMessage }, textReminders: { remindTime: 0 } },
+    );
+    return [...reminders, ...textReminders].sort((a, b) => a.remindTime - b.remindTime);
   }
 
   /** Cancels a reminder, or marks it as done. False if there is none. */

@@ -1,7 +1,7 @@
-import { ScimService } from '../../api/holdfast/v1/scim_pb.js';
+import { GetScimStatusResponseSchema, ScimService } from '../../api/holdfast/v1/scim_pb.js';
 import { scimTroubles } from '../../model/scim.js';
 import type { ScimStatus } from '../../model/scim.js';
-import { decodeTime } from '../codec/decode-time.js';
+import { decodePlain } from '../../wire/decode-plain.js';
 import { pick } from '../codec/pick.js';
 import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
 import { ServiceClient } from './service-client.js';
@@ -20,13 +20,13 @@ export class ScimClient extends ServiceClient {
   /** For admins. */
   async status(options: RequestOptions = {}): Promise<ScimOverview> {
     const reply = await this.repeat(rpc.getScimStatus, {}, options);
-    return {
-      ...pick(reply, 'url', 'error', 'users', 'groups', 'spared'),
-      tokenTime: decodeTime(reply.tokenTime),
-      requestTime: decodeTime(reply.requestTime),
-      errorTime: decodeTime(reply.errorTime),
-      troubles: scimTroubles.filter((one) => reply.troubles.includes(one)),
-    };
+    return decodePlain(GetScimStatusResponseSchema, reply, {
+      tokenTime: 0,
+      requestTime: 0,
+      errorTime: 0,
+      troubles: (troubles) => scimTroubles.filter((one) => troubles.includes(one)),
+      $last: ['tokenTime', 'requestTime', 'errorTime', 'troubles'],
+    });
   }
 
   /** For owners. Replaces any earlier token. */

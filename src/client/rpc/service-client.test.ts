@@ -6,7 +6,7 @@ import { failoverTo, lost } from '../../../test/testkit/client/scripted-servers.
 import { AccountService } from '../../api/holdfast/v1/account_pb.js';
 import { MessageSchema } from '../../api/holdfast/v1/conversation_pb.js';
 import { DeleteMessagesRequestSchema, EditMessageRequestSchema } from '../../api/holdfast/v1/message_pb.js';
-import { encodeRequest } from '../codec/encode-request.js';
+import { encodePlain } from '../../wire/encode-plain.js';
 import { pick, pickIfSet } from '../codec/pick.js';
 import { ServiceClient } from './service-client.js';
 
@@ -54,16 +54,14 @@ it('does not show the token when a client is logged', () => {
 describe('a request', () => {
   it('has numbers and times converted at any depth, and only the fields that are given', () => {
     const base = { version: { case: 'editTime', value: 1_500.4 } };
-    expect(
-      encodeRequest(EditMessageRequestSchema, { seq: 7, base, text: undefined, other: 1 }),
-    ).toStrictEqual({
+    expect(encodePlain(EditMessageRequestSchema, { seq: 7, base, text: undefined, other: 1 })).toStrictEqual({
       seq: 7n,
       base: { version: { case: 'editTime', value: timestampFromMs(1_500) } },
     });
   });
 
   it('converts each item of a list', () => {
-    expect(encodeRequest(DeleteMessagesRequestSchema, { seqs: [1, 2] })).toStrictEqual({ seqs: [1n, 2n] });
+    expect(encodePlain(DeleteMessagesRequestSchema, { seqs: [1, 2] })).toStrictEqual({ seqs: [1n, 2n] });
   });
 });
 

@@ -1,6 +1,6 @@
 import type { DescMessage, DescMethodUnary, MessageShape } from '@bufbuild/protobuf';
-import { encodeRequest } from '../codec/encode-request.js';
-import type { RequestFields } from '../codec/encode-request.js';
+import { encodePlain } from '../../wire/encode-plain.js';
+import type { PlainFields } from '../../wire/encode-plain.js';
 import type { Failover, RequestRules, ServerRequest } from '../transport/failover.js';
 
 /** The two retry rules. */
@@ -10,9 +10,9 @@ export type Requester = Pick<Failover, 'repeat' | 'once'> &
 /** One request for `Failover.repeat` or `once`. Each attempt sends the fields as they are now. */
 export function unary<I extends DescMessage, O extends DescMessage>(
   method: DescMethodUnary<I, O>,
-  fields: RequestFields<MessageShape<I>>,
+  fields: PlainFields<MessageShape<I>>,
 ): ServerRequest<MessageShape<O>> {
-  const input = encodeRequest(method.input, fields);
+  const input = encodePlain(method.input, fields);
   return async ({ transport }, { signal, headers }) =>
     (await transport.unary(method, signal, undefined, headers, input)).message;
 }
@@ -36,7 +36,7 @@ export abstract class ServiceClient<F extends Requester = Failover> {
   /** For reads and idempotent writes: retries on any server, also after an attempt with an unknown outcome. */
   protected async repeat<I extends DescMessage, O extends DescMessage>(
     method: DescMethodUnary<I, O>,
-    fields: RequestFields<MessageShape<I>>,
+    fields: PlainFields<MessageShape<I>>,
     rules: RequestRules = {},
   ): Promise<MessageShape<O>> {
     return this.#send('repeat', method, fields, rules);
@@ -45,7 +45,7 @@ export abstract class ServiceClient<F extends Requester = Failover> {
   /** For writes that must not run twice: retries only if nothing was done. */
   protected async once<I extends DescMessage, O extends DescMessage>(
     method: DescMethodUnary<I, O>,
-    fields: RequestFields<MessageShape<I>>,
+    fields: PlainFields<MessageShape<I>>,
     rules: RequestRules = {},
   ): Promise<MessageShape<O>> {
     return this.#send('once', method, fields, rules);
@@ -54,7 +54,7 @@ export abstract class ServiceClient<F extends Requester = Failover> {
   async #send<I extends DescMessage, O extends DescMessage>(
     rule: 'repeat' | 'once',
     method: DescMethodUnary<I, O>,
-    fields: RequestFields<MessageShape<I>>,
+    fields: PlainFields<MessageShape<I>>,
     rules: RequestRules,
   ): Promise<MessageShape<O>> {
     const failover = this.#failover;

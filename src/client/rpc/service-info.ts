@@ -1,7 +1,7 @@
-import { AccountService } from '../../api/holdfast/v1/account_pb.js';
+import { AccountService, LayoutSchema } from '../../api/holdfast/v1/account_pb.js';
 import type { Layout } from '../../api/holdfast/v1/account_pb.js';
 import type { ServiceInfo } from '../../model/service-setup.js';
-import { layouts } from '../../wire/layouts.js';
+import { namesOf } from '../../wire/enum-names.js';
 import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
 import { unary } from './service-client.js';
 
@@ -22,5 +22,5 @@ export async function publicUrlOf(client: ExtensibleClient, options: RequestOpti
 }
 
 export function decodeServiceInfo(name: string, layout: Layout): ServiceInfo {
-  return { ...(name !== '' && { name }), defaultLayout: layouts.nameOf(layout) ?? 'bubbles' };
+  return { ...(name !== '' && { name }), defaultLayout: namesOf(LayoutSchema).nameOf(layout) ?? 'bubbles' };
 }

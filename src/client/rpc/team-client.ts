@@ -1,4 +1,4 @@
-import { TeamChange as ApiChange, TeamService } from '../../api/holdfast/v1/team_pb.js';
+import { TeamService } from '../../api/holdfast/v1/team_pb.js';
 import type { Team as ApiTeam, TeamSummary as ApiSummary } from '../../api/holdfast/v1/team_pb.js';
 import { isEncrypted } from '../../model/content/encryption.js';
 import type { Team, TeamChange, TeamSummary } from '../../model/teams.js';
@@ -14,8 +14,6 @@ export { maxTeamMembers, maxTeams } from '../../model/teams.js';
 export type { Team, TeamChange, TeamMember, TeamMention, TeamSummary } from '../../model/teams.js';
 
 type TeamInGroup = { readonly name: string; readonly conversationId: string };
-
-const changes = { add: ApiChange.ADD, remove: ApiChange.REMOVE, set: ApiChange.SET } as const;
 
 const rpc = TeamService.method;
 
@@ -52,7 +50,7 @@ export class TeamClient extends ServiceClient {
     usernames: readonly string[],
     options: RequestOptions = {},
   ): Promise<Team> {
-    const query = { name, change: changes[change], usernames };
+    const query = { name, change, usernames };
     return decodeTeam(await this.repeat(rpc.updateTeam, query, options));
   }
 

@@ -1,5 +1,5 @@
 import { UrgentService } from '../../api/holdfast/v1/urgent_pb.js';
-import type * as api from '../../api/holdfast/v1/urgent_pb.js';
+import * as api from '../../api/holdfast/v1/urgent_pb.js';
 import type {
   AlertFilter,
   AlertHistoryPage,
@@ -18,24 +18,17 @@ import type {
   SharedPolicySettings,
   UrgentDetails,
   UrgentPreview,
-  UrgentRecipient,
   UrgentTarget,
 } from '../../model/content/urgent.js';
 import type { PendingUrgent } from '../../model/types.js';
 import type { PolicyReach } from '../../model/policy-reach.js';
+import { decodePlain, ifSet } from '../../wire/decode-plain.js';
 import { decodePolicyReach } from '../../wire/policy-reach.js';
 import { decodeUrgent } from '../../wire/content.js';
 import { decodeTimelineEntry } from '../../wire/urgent-timeline.js';
-import {
-  decodeActions,
-  decodePolicy,
-  decodeSharedPolicy,
-  encodePolicy,
-  encodeSharedPolicy,
-  urgentReaches,
-} from '../../wire/urgent.js';
-import { decodeMessage } from '../codec/decode.js';
-import { pick, pickIfSet } from '../codec/pick.js';
+import { decodePolicy, decodeSharedPolicy, encodeSharedPolicy } from '../../wire/urgent.js';
+import { decodeRequiredMessage } from '../codec/decode.js';
+import { pick } from '../codec/pick.js';
 import { requiredField } from '../codec/required-field.js';
 import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
 import type { Message } from '../types.js';
@@ -108,35 +101,35 @@ export class UrgentClient extends ServiceClient {
     const { conversationId, seq, content } = target;
     const openTime = content?.type === 'urgent' ? (content.openTime ?? 0) : undefined;
     const { message } = await this.repeat(rpc.acknowledgeMessage, { conversationId, seq, openTime }, options);
-    return decodeMessage(requiredField(message));
+    return decodeRequiredMessage(message);
   }
 
   /** Stops the notifications. For the sender, and the group's owners and moderators. */
   async cancel(target: UrgentTarget, options: RequestOptions = {}): Promise<Message> {
-    return decodeMessage(requiredField((await this.repeat(rpc.cancelUrgent, target, options)).message));
+    return decodeRequiredMessage((await this.repeat(rpc.cancelUrgent, target, options)).message);
   }
 
   /** For the sender, and for anyone who can acknowledge the message. So are `snooze`, `escalate` and `handOver`. */
   async resolve(target: UrgentTarget, options: RequestOptions = {}): Promise<Message> {
-    return decodeMessage(requiredField((await this.repeat(rpc.resolveUrgent, target, options)).message));
+    return decodeRequiredMessage((await this.repeat(rpc.resolveUrgent, target, options)).message);
   }
 
   /** Stops the notifications. The message pages again after this time, unless it is resolved. */
   async snooze(target: UrgentTarget, seconds: number, options: RequestOptions = {}): Promise<Message> {
     const request = { ...this.newRequest(target), seconds };
-    return decodeMessage(requiredField((await this.repeat(rpc.snoozeUrgent, request, options)).message));
+    return decodeRequiredMessage((await this.repeat(rpc.snoozeUrgent, request, options)).message);
   }
 
   /** Begins the next step now, or else pages the group's owners. Each call is another escalation. */
   async escalate(target: UrgentTarget, options: RequestOptions = {}): Promise<Message> {
     const request = this.newRequest(target);
-    return decodeMessage(requiredField((await this.repeat(rpc.escalateUrgent, request, options)).message));
+    return decodeRequiredMessage((await this.repeat(rpc.escalateUrgent, request, options)).message);
   }
 
   /** Pages a person, team or schedule in place of the current recipients. */
   async handOver(target: UrgentTarget, to: string, options: RequestOptions = {}): Promise<Message> {
     const request = { ...this.newRequest(target), to };
-    return decodeMessage(requiredField((await this.repeat(rpc.handOverUrgent, request, options)).message));
+    return decodeRequiredMessage((await this.repeat(rpc.handOverUrgent, request, options)).message);
   }
 
   /** Without `conversationId`: in all of the user's channels. */
@@ -159,14 +152,11 @@ export class UrgentClient extends ServiceClient {
   }
 
   async get(target: UrgentTarget, options: RequestOptions = {}): Promise<UrgentDetails> {
-    const response = await this.repeat(rpc.getUrgent, target, options);
-    return {
-      urgent: decodeUrgent(requiredField(response.urgent)),
-      ...pickIfSet(response, 'nextStepTime', 'nextRoundTime'),
-      recipients: response.recipients.map(decodeRecipient),
-      waitingFor: response.waitingFor,
-      actions: decodeActions(response.actions),
-    };
+    return decodePlain(api.GetUrgentResponseSchema, await this.repeat(rpc.getUrgent, target, options), {
+      urgent: (urgent) => decodeUrgent(requiredField(urgent)),
+      recipients: { asOwner: ifSet, addedLater: ifSet, $last: ['reach'] },
+      $last: ['recipients', 'waitingFor', 'actions'],
+    });
   }
 
   /** One page of the attempts to notify people, oldest first. */
@@ -202,7 +192,7 @@ export class UrgentClient extends ServiceClient {
   async listPending(options: RequestOptions = {}): Promise<readonly PendingUrgent[]> {
     const { pending } = await this.repeat(rpc.listPendingUrgent, {}, options);
     return pending.map(({ message, mayRing }) => ({
-      message: decodeMessage(requiredField(message)),
+      message: decodeRequiredMessage(message),
       mayRing,
     }));
   }
@@ -219,7 +209,7 @@ export class UrgentClient extends ServiceClient {
     options: RequestOptions = {},
   ): Promise<EscalationPolicy> {
     // Servers of 0.6.0 need the flag.
-    const request = { conversationId, policy: encodePolicy(policy), knowsNextIn: true };
+    const request = { conversationId, policy, knowsNextIn: true };
     return decodePolicy(requiredField((await this.repeat(rpc.setEscalationPolicy, request, options)).policy));
   }
 
@@ -229,7 +219,7 @@ export class UrgentClient extends ServiceClient {
     policy?: EscalationPolicy,
     options: RequestOptions = {},
   ): Promise<PolicyReach> {
-    const request = { conversationId, policy: policy && encodePolicy(policy) };
+    const request = { conversationId, policy };
     const response = await this.repeat(rpc.previewEscalationPolicy, request, options);
     return decodePolicyReach(requiredField(response.reach));
   }
@@ -265,32 +255,16 @@ export class UrgentClient extends ServiceClient {
 }
 
 function decodeAlert(alert: api.UrgentAlert): UrgentAlert {
-  const { secondsToAcknowledge, secondsToResolve } = alert;
-  return {
-    message: decodeMessage(requiredField(alert.message)),
-    ...pick(alert, 'waitingFor', 'waitingCount'),
-    ...pickIfSet(alert, 'holder', 'nextStepTime'),
-    ...(secondsToAcknowledge !== undefined && { secondsToAcknowledge }),
-    ...(secondsToResolve !== undefined && { secondsToResolve }),
-    ...(alert.replaced && { replaced: true }),
-    actions: decodeActions(alert.actions),
-  };
+  return decodePlain(api.UrgentAlertSchema, alert, {
+    message: decodeRequiredMessage,
+    holder: ifSet,
+    replaced: ifSet,
+    $last: ['holder', 'nextStepTime', 'secondsToAcknowledge', 'secondsToResolve', 'replaced', 'actions'],
+  });
 }
 
 function decodeStatistics(statistics: api.AlertStatistics): AlertStatistics {
-  const { medianSecondsToAcknowledge, medianSecondsToResolve } = statistics;
-  return {
-    ...pick(statistics, 'count', 'acknowledgedCount', 'resolvedCount', 'truncated'),
-    ...(medianSecondsToAcknowledge !== undefined && { medianSecondsToAcknowledge }),
-    ...(medianSecondsToResolve !== undefined && { medianSecondsToResolve }),
-  };
-}
-
-function decodeRecipient(recipient: api.UrgentRecipient): UrgentRecipient {
-  const reach = urgentReaches.nameOf(recipient.reach);
-  return {
-    ...pick(recipient, 'accountId', 'username', 'step'),
-    ...pickIfSet(recipient, 'acknowledgeTime', 'asOwner', 'addedLater'),
-    ...(reach && { reach }),
-  };
+  return decodePlain(api.AlertStatisticsSchema, statistics, {
+    $last: ['medianSecondsToAcknowledge', 'medianSecondsToResolve'],
+  });
 }

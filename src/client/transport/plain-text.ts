@@ -22,7 +22,7 @@ const metadata: Readonly<Record<string, readonly string[] | undefined>> = {
 
 /**
  * Whether a request would send a string, bytes or a map entry, at any depth, in a field that isn't listed above.
- * Like `encodeRequest`, it ignores properties that the schema doesn't have.
+ * Like `encodePlain`, it ignores properties that the schema doesn't have.
  */
 export function hasPlainText(method: string, schema: DescMessage, fields: unknown): boolean {
   return schema.fields.some((field) => {

@@ -36,8 +36,8 @@ export const authorityRoutes: Routes<Chat, NodeServer> = [
       ...(step && { step: steps[step] }),
       fingerprint,
       waiting,
-      members: [...members],
-      unavailable: [...unavailable],
+      members,
+      unavailable,
     };
   }),
 ];

@@ -9,7 +9,6 @@ import { maxTextBytes } from '../../model/limits.js';
 import type { BackupSchedule } from '../../model/types.js';
 import { authenticate } from '../../rpc/auth/authenticate.js';
 import { actorOf, anybody, sessionOrOperator } from '../../rpc/auth/policies.js';
-import { encodeBackupSchedule } from '../../rpc/codec/encode-backup.js';
 import type { RequestContext } from '../../rpc/request-context.js';
 import { unary } from '../../rpc/route.js';
 import type { Routes } from '../../rpc/route.js';
@@ -50,20 +49,12 @@ export const clusterRoutes: Routes<Chat, NodeServer> = [
       raftProbes,
       nodes: withMaintenance(call, status.nodes),
       url: call.addresses.url ?? '',
-      servers: [...call.addresses.servers],
-      webServers: [...call.addresses.webServers],
-      ...(packs && {
-        packs: {
-          messages: BigInt(packs.messages),
-          bytes: BigInt(packs.bytes),
-          waitingMessages: BigInt(packs.waiting),
-        },
-      }),
-      ...(schedule && { backupSchedule: encodeBackupSchedule(schedule) }),
-      ...(cluster.upgradeHold && {
-        upgradeHoldTime: timestampFromMs(cluster.upgradeHold.time),
-      }),
-      limits: { quotaBytes: BigInt(quotaBytes), textBytes: maxTextBytes, pageSize: maxPageSize },
+      servers: call.addresses.servers,
+      webServers: call.addresses.webServers,
+      packs: packs && { ...packs, waitingMessages: packs.waiting },
+      backupSchedule: schedule,
+      upgradeHoldTime: cluster.upgradeHold?.time,
+      limits: { quotaBytes, textBytes: maxTextBytes, pageSize: maxPageSize },
     };
   }),
 
@@ -71,7 +62,7 @@ export const clusterRoutes: Routes<Chat, NodeServer> = [
   unary(method.ping, 'read', { ...anybody, breakGlass: true, priority: 'exempt' }, (call, request) => {
     const { identity, ready, cachedNode } = call.server.cluster;
     return {
-      ...(request.listServers && { servers: [...call.addresses.servers] }),
+      ...(request.listServers && { servers: call.addresses.servers }),
       ready: ready && cachedNode?.role !== NodeRole.LEARNER,
       ...(identity && {
         nodeId: identity.nodeId,

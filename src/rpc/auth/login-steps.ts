@@ -1,8 +1,7 @@
-import type { MessageInitShape } from '@bufbuild/protobuf';
-import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import type { LoginRequest, LoginResponseSchema } from '../../api/holdfast/v1/session_pb.js';
 import { SecondStepNeeded } from '../../chat/auth/second-factor/second-step.js';
 import type { OpenedSession } from '../../chat/auth/sessions/session-opening.js';
+import type { ResponseFields } from '../codec/encode-response.js';
 import { encodeAccount } from '../codec/encode.js';
 import type { RequestContext } from '../request-context.js';
 import { passkeySite } from './passkey-site.js';
@@ -20,14 +19,17 @@ export async function loginResponse(
   { addresses }: Pick<RequestContext, 'addresses'>,
   { knowsSteps }: Pick<LoginRequest, 'knowsSteps'>,
   open: () => Promise<OpenedSession>,
-): Promise<MessageInitShape<typeof LoginResponseSchema>> {
+): Promise<ResponseFields<typeof LoginResponseSchema>> {
   try {
     const { token, account, expireTime, remembered, recoveryCodes } = await open();
     return {
-      ...{ token, remembered, recoveryCodes: [...recoveryCodes], expireTime: timestampFromMs(expireTime) },
+      token,
+      remembered,
+      recoveryCodes,
+      expireTime,
       account: encodeAccount(account),
-      servers: [...addresses.servers],
-      webServers: [...addresses.webServers],
+      servers: addresses.servers,
+      webServers: addresses.webServers,
     };
   } catch (error) {
     if (!knowsSteps || !(error instanceof SecondStepNeeded)) throw error;

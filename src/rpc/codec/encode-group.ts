@@ -1,12 +1,6 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import { timestampFromMs } from '@bufbuild/protobuf/wkt';
-import type {
-  GroupEventSchema,
-  GroupSummarySchema,
-  InvitationSchema,
-  MemberSchema,
-  ReportSchema,
-} from '../../api/holdfast/v1/conversation_pb.js';
+import type { GroupEventSchema, MemberSchema } from '../../api/holdfast/v1/conversation_pb.js';
 import type {
   Group,
   GroupEvent,
@@ -14,7 +8,6 @@ import type {
   Invitation,
   Member,
   Notifications,
-  ReportedMessage,
 } from '../../chat/context/types.js';
 import { events, histories, joins, levels, permissions, receipts, roles } from '../../wire/names.js';
 
@@ -59,11 +52,8 @@ export function encodeGroup(group: Group) {
   };
 }
 
-export function encodeSummary({
-  readReceipts = 'off',
-  ...group
-}: GroupSummary): MessageInitShape<typeof GroupSummarySchema> {
-  return { ...group, readReceipts: receipts.valueOf(readReceipts) };
+export function encodeSummary(group: GroupSummary) {
+  return { ...group, readReceipts: group.readReceipts ?? 'off' };
 }
 
 export function encodeNotifications({ level, until }: Notifications) {
@@ -73,23 +63,7 @@ export function encodeNotifications({ level, until }: Notifications) {
   };
 }
 
-export function encodeReports(reports: ReportedMessage['reports']): MessageInitShape<typeof ReportSchema>[] {
-  return reports.map(({ reporter, reason, createTime }) => ({
-    reporter: encodeMember(reporter),
-    reason,
-    createTime: timestampFromMs(createTime),
-  }));
-}
-
 /** `page`: URL of the page that the link opens. */
-export function encodeInvitation(
-  { createTime, expireTime, ...invitation }: Invitation,
-  page: string,
-): MessageInitShape<typeof InvitationSchema> {
-  return {
-    ...invitation,
-    link: `${page.replace(/\/$/, '')}/#/join/${invitation.code}`,
-    createTime: timestampFromMs(createTime),
-    expireTime: timestampFromMs(expireTime),
-  };
+export function encodeInvitation(invitation: Invitation, page: string) {
+  return { ...invitation, link: `${page.replace(/\/$/, '')}/#/join/${invitation.code}` };
 }

@@ -1,11 +1,8 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import { timestampFromMs } from '@bufbuild/protobuf/wkt';
-import type { AccountSchema } from '../../api/holdfast/v1/account_pb.js';
 import { ConversationKind } from '../../api/holdfast/v1/conversation_pb.js';
 import type { ConversationSchema, MessageSchema } from '../../api/holdfast/v1/conversation_pb.js';
 import type { SubscribeResponseSchema } from '../../api/holdfast/v1/message_pb.js';
-import type { ProfileSchema } from '../../api/holdfast/v1/people_pb.js';
-import type { SessionSchema } from '../../api/holdfast/v1/session_pb.js';
 import { isGroupId } from '../../chat/context/ids.js';
 import type {
   Account,
@@ -27,37 +24,19 @@ import { encodeThread, encodeTyping } from './encode-threads.js';
 
 // Converts the domain's types to the API's.
 
-export function encodeAccount(account: Account): MessageInitShape<typeof AccountSchema> {
-  const { createTime, picture: pictureFileId = '', statusExpireTime, ...rest } = account;
-  return {
-    ...rest,
-    ...encodeStatusEnd(statusExpireTime),
-    pictureFileId,
-    createTime: timestampFromMs(createTime),
-  };
+export function encodeAccount(account: Account) {
+  return { ...account, pictureFileId: account.picture };
 }
 
-export function encodeProfile(profile: Profile): MessageInitShape<typeof ProfileSchema> {
-  const { createTime, picture: pictureFileId = '', statusExpireTime, ...rest } = profile;
-  return {
-    ...rest,
-    ...encodeStatusEnd(statusExpireTime),
-    pictureFileId,
-    ...(createTime > 0 && { createTime: timestampFromMs(createTime) }),
-  };
+export function encodeProfile(profile: Profile) {
+  return { ...profile, pictureFileId: profile.picture, createTime: profile.createTime || null };
 }
 
-function encodeStatusEnd(time: number | undefined) {
-  return time === undefined ? {} : { statusExpireTime: timestampFromMs(time) };
-}
-
-export function encodeSession(session: Session): MessageInitShape<typeof SessionSchema> {
-  const { createTime, expireTime, useTime, client, isNew = false, ...rest } = session;
+export function encodeSession(session: Session) {
   return {
-    ...rest,
-    ...{ createTime: timestampFromMs(createTime), expireTime: timestampFromMs(expireTime) },
-    ...{ useTime: timestampFromMs(useTime), newDevice: isNew },
-    ...(client && { client: clientKinds.valueOf(client) }),
+    ...session,
+    client: session.client && clientKinds.valueOf(session.client),
+    newDevice: session.isNew,
   };
 }
 

@@ -37,7 +37,7 @@ export const conversationRoutes: readonly Route[] = [
         directThreads,
         markVersion,
       });
-      return { readSeq: BigInt(readSeq) };
+      return { readSeq };
     },
   ),
 

@@ -3,7 +3,7 @@ import type { Chat } from '../../features/create-chat.js';
 import { receipts, roles } from '../../wire/names.js';
 import { session } from '../../rpc/auth/policies.js';
 import { decodeJoin, decodeSettings, decodeTime } from '../../rpc/codec/decode.js';
-import { encodeInvitation, encodeMember, encodeSummary } from '../../rpc/codec/encode-group.js';
+import { encodeInvitation, encodeSummary } from '../../rpc/codec/encode-group.js';
 import { encodeConversation, encodeConversationFor } from '../../rpc/codec/encode.js';
 import { unary } from '../../rpc/route.js';
 import type { Routes } from '../../rpc/route.js';
@@ -100,7 +100,7 @@ export const groupRoutes: Routes<Chat> = [
     async (call, request, caller) => {
       const list = async () => call.chat.groups.listMembers(caller, request);
       const { items, nextPageToken } = await call.limits.list(caller.accountId, list);
-      return { members: items.map(encodeMember), nextPageToken };
+      return { members: items, nextPageToken };
     },
   ),
 

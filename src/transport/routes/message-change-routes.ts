@@ -1,4 +1,3 @@
-import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { MessageService } from '../../api/holdfast/v1/message_pb.js';
 import type { EditBase as ApiEditBase } from '../../api/holdfast/v1/message_pb.js';
 import { maxEdits } from '../../chat/commits/messages/log-commit-builder.js';
@@ -10,8 +9,6 @@ import type { EditBase } from '../../model/edit-base.js';
 import { decodeContentInput } from '../../wire/content.js';
 import { cachedSession, session } from '../../rpc/auth/policies.js';
 import { decodeEncrypted, decodeOptionalSeq, decodeSeq, decodeTime } from '../../rpc/codec/decode.js';
-import { encodeMember } from '../../rpc/codec/encode-group.js';
-import { encodeMessage } from '../../rpc/codec/encode.js';
 import { unary } from '../../rpc/route.js';
 import type { Route } from '../../rpc/route.js';
 
@@ -38,7 +35,7 @@ export const messageChangeRoutes: readonly Route[] = [
         clientEditId,
         base,
       };
-      return { message: encodeMessage(await call.chat.changes.edit(caller, edit)) };
+      return { message: await call.chat.changes.edit(caller, edit) };
     },
   ),
 
@@ -56,13 +53,7 @@ export const messageChangeRoutes: readonly Route[] = [
         },
         request.skip,
       );
-      return {
-        more: versions.length > maxEdits,
-        versions: versions.map((version) => ({
-          ...version,
-          createTime: timestampFromMs(version.createTime),
-        })),
-      };
+      return { more: versions.length > maxEdits, versions };
     },
   ),
 
@@ -89,7 +80,7 @@ export const messageChangeRoutes: readonly Route[] = [
         ...request,
         seq: decodeSeq(request.seq),
       });
-      return { members: items.map(encodeMember), nextPageToken };
+      return { members: items, nextPageToken };
     },
   ),
 
@@ -115,7 +106,7 @@ export const messageChangeRoutes: readonly Route[] = [
         ...request,
         seq: decodeSeq(request.seq),
       });
-      return { members: items.map(encodeMember), nextPageToken };
+      return { members: items, nextPageToken };
     },
   ),
 
@@ -126,7 +117,7 @@ export const messageChangeRoutes: readonly Route[] = [
     async (call, request, caller) => {
       call.limits.send(caller, 0);
       const poll = { conversationId: request.conversationId, seq: decodeSeq(request.seq) };
-      return { message: encodeMessage(await call.chat.changes.closePoll(caller, poll)) };
+      return { message: await call.chat.changes.closePoll(caller, poll) };
     },
   ),
 
@@ -156,9 +147,9 @@ export const messageChangeRoutes: readonly Route[] = [
       );
       const abridge = abridgerFor(caller, pinned);
       return {
-        messages: pinned.map(({ message }) => encodeMessage(abridge(message))),
+        messages: pinned.map(({ message }) => abridge(message)),
         pinnedBy: pinned.map(({ pinnedBy }) => pinnedBy),
-        unreadableSeqs: unreadableSeqs.map(BigInt),
+        unreadableSeqs,
       };
     },
   ),
@@ -175,7 +166,7 @@ export const messageChangeRoutes: readonly Route[] = [
       );
       // One commit can change more messages than fit on a page.
       const abridged = messages.map(abridgerFor(caller, messages));
-      return { messages: abridged.map(encodeMessage), next: BigInt(next), more };
+      return { messages: abridged, next, more };
     },
   ),
 ];

@@ -16,9 +16,8 @@ import {
   decodeSeq,
   decodeTarget,
 } from '../../rpc/codec/decode.js';
-import { encodeMember } from '../../rpc/codec/encode-group.js';
 import { encodeThread } from '../../rpc/codec/encode-threads.js';
-import { encodeEvent, encodeMessage } from '../../rpc/codec/encode.js';
+import { encodeEvent } from '../../rpc/codec/encode.js';
 import { eventBytes } from '../../rpc/codec/event-bytes.js';
 import type { Policy } from '../../rpc/policy.js';
 import { stream, unary } from '../../rpc/route.js';
@@ -80,7 +79,7 @@ export const messageRoutes: readonly Route[] = [
         alsoToGroup,
         title,
       };
-      return { message: encodeMessage(await chat.messages.send(caller, send)) };
+      return { message: await chat.messages.send(caller, send) };
     },
   ),
 
@@ -106,7 +105,7 @@ export const messageRoutes: readonly Route[] = [
           directThreads: request.directThreads,
         }),
       );
-      return { messages: items.map(encodeMessage), nextPageToken, threads: threads.map(encodeThread) };
+      return { messages: items, nextPageToken, threads: threads.map(encodeThread) };
     },
   ),
 
@@ -118,7 +117,7 @@ export const messageRoutes: readonly Route[] = [
       const list = async () =>
         call.chat.messages.listUnread(caller, { ...request, kinds: decodeKinds(request.kinds) });
       const { items, nextPageToken } = await call.limits.list(caller.accountId, list);
-      return { messages: items.map(encodeMessage), nextPageToken };
+      return { messages: items, nextPageToken };
     },
   ),
 
@@ -143,7 +142,7 @@ export const messageRoutes: readonly Route[] = [
       const messages = await call.limits.page(caller.accountId, () =>
         call.chat.changes.get(caller, { conversationId, seqs: seqs.map(decodeSeq) }),
       );
-      return { messages: messages.map(abridgerFor(caller, messages)).map(encodeMessage) };
+      return { messages: messages.map(abridgerFor(caller, messages)) };
     },
   ),
 
@@ -154,8 +153,7 @@ export const messageRoutes: readonly Route[] = [
     async (call, request, caller) => {
       const message = { conversationId: request.conversationId, seq: decodeSeq(request.seq) };
       const list = async () => call.chat.readers.list(caller, message);
-      const { members, readSeq, ...rest } = await call.limits.list(caller.accountId, list);
-      return { ...rest, members: members.map(encodeMember), readSeq: BigInt(readSeq) };
+      return call.limits.list(caller.accountId, list);
     },
   ),
 

@@ -1,4 +1,3 @@
-import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { PeopleService } from '../../api/holdfast/v1/people_pb.js';
 import { requireMember } from '../../chat/people/restrictions.js';
 import { presences } from '../../wire/names.js';
@@ -76,10 +75,6 @@ export const peopleRoutes: readonly Route[] = [
 
   unary(method.listBlocked, 'read', { ...session, breakGlass: true }, async (call, request, caller) => {
     const { items, nextPageToken } = await call.chat.blocks.list(caller, request);
-    const people = items.map(({ createTime, ...person }) => ({
-      ...person,
-      createTime: timestampFromMs(createTime),
-    }));
-    return { people, nextPageToken };
+    return { people: items, nextPageToken };
   }),
 ];

@@ -1,4 +1,3 @@
-import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { SecurityService } from '../../api/holdfast/v1/security_pb.js';
 import type { Chat } from '../../features/create-chat.js';
 import { passkeySite } from '../../rpc/auth/passkey-site.js';
@@ -11,21 +10,14 @@ const { method } = SecurityService;
 export const securityRoutes: Routes<Chat> = [
   unary(method.getSecurity, 'read', { ...session, breakGlass: true }, async (call, _, caller) => {
     const state = await call.chat.secondFactors.state(caller);
-    const { codesTime, passkeys, recoveryCodes, recoveryTime, isRequired, requiredTime, resetTime } = state;
-    const at = (time: number) => (time > 0 ? timestampFromMs(time) : undefined);
     return {
-      ...{
-        codesTime: at(codesTime),
-        recoveryCodes,
-        recoveryTime: at(recoveryTime),
-        resetTime: at(resetTime),
-      },
-      breakGlassEndTime: at(caller.breakGlassUntil ?? 0),
+      ...state,
+      codesTime: state.codesTime || null,
+      recoveryTime: state.recoveryTime || null,
+      resetTime: state.resetTime || null,
+      breakGlassEndTime: caller.breakGlassUntil,
       passkeyTestNeeded: await call.chat.breakGlass.needsTest(caller),
-      requiredTime: isRequired ? timestampFromMs(requiredTime) : undefined,
-      passkeys: passkeys.map(({ createTime, useTime, ...passkey }) => {
-        return { ...passkey, createTime: timestampFromMs(createTime), useTime: timestampFromMs(useTime) };
-      }),
+      requiredTime: state.isRequired ? state.requiredTime : null,
     };
   }),
 
@@ -44,7 +36,7 @@ export const securityRoutes: Routes<Chat> = [
 
   unary(method.confirmCodes, 'change', session, async (call, request, caller) => {
     const { recoveryCodes } = await call.chat.secondFactors.confirmCodes(caller, request);
-    return { recoveryCodes: [...recoveryCodes] };
+    return { recoveryCodes };
   }),
 
   unary(method.removeCodes, 'change', session, async (call, _, caller) => {
@@ -54,7 +46,7 @@ export const securityRoutes: Routes<Chat> = [
 
   unary(method.renewRecoveryCodes, 'change', session, async (call, _, caller) => {
     const { recoveryCodes } = await call.chat.secondFactors.renewRecoveryCodes(caller);
-    return { recoveryCodes: [...recoveryCodes] };
+    return { recoveryCodes };
   }),
 
   unary(method.startPasskey, 'read', session, async (call, { pageHost }, caller) => {
@@ -63,7 +55,7 @@ export const securityRoutes: Routes<Chat> = [
 
   unary(method.addPasskey, 'change', session, async (call, request, caller) => {
     const { id, recoveryCodes } = await call.chat.secondFactors.addPasskey(caller, request);
-    return { id, recoveryCodes: [...recoveryCodes] };
+    return { id, recoveryCodes };
   }),
 
   unary(method.renamePasskey, 'change', session, async (call, request, caller) => {

@@ -2,7 +2,6 @@ import { ThreadService } from '../../api/holdfast/v1/thread_pb.js';
 import { session } from '../../rpc/auth/policies.js';
 import { decodeOptionalSeq, decodeSeq } from '../../rpc/codec/decode.js';
 import { encodeThread } from '../../rpc/codec/encode-threads.js';
-import { encodeMessage } from '../../rpc/codec/encode.js';
 import { unary } from '../../rpc/route.js';
 import type { Route } from '../../rpc/route.js';
 
@@ -23,13 +22,7 @@ export const threadRoutes: readonly Route[] = [
           preview: request.preview,
         }),
       );
-      const messages = items.map(encodeMessage);
-      return {
-        messages,
-        nextPageToken,
-        thread: encodeThread(thread),
-        ...(root && { root: encodeMessage(root) }),
-      };
+      return { messages: items, nextPageToken, thread: encodeThread(thread), root };
     },
   ),
 
@@ -40,11 +33,7 @@ export const threadRoutes: readonly Route[] = [
     async (call, request, caller) => {
       const list = async () => call.chat.threads.list(caller, request);
       const { items, nextPageToken } = await call.limits.list(caller.accountId, list);
-      const threads = items.map(({ thread, root, latestReplies = [] }) => ({
-        thread: encodeThread(thread),
-        ...(root && { root: encodeMessage(root) }),
-        latestReplies: latestReplies.map((reply) => encodeMessage(reply)),
-      }));
+      const threads = items.map((one) => ({ ...one, thread: encodeThread(one.thread) }));
       return { threads, nextPageToken };
     },
   ),
@@ -96,9 +85,7 @@ export const threadRoutes: readonly Route[] = [
       call.limits.send(caller, 0);
       const { conversationId } = request;
       const [threadSeq, seq] = [decodeSeq(request.threadSeq), decodeSeq(request.seq)];
-      return {
-        message: encodeMessage(await call.chat.threads.move(caller, { conversationId, seq, threadSeq })),
-      };
+      return { message: await call.chat.threads.move(caller, { conversationId, seq, threadSeq }) };
     },
   ),
 
@@ -111,7 +98,7 @@ export const threadRoutes: readonly Route[] = [
       call.limits.send(caller, Buffer.byteLength(title));
       const threadSeq = decodeSeq(request.threadSeq);
       const root = await call.chat.threads.setTitle(caller, { conversationId, threadSeq, title });
-      return { message: encodeMessage(root) };
+      return { message: root };
     },
   ),
 ];

@@ -4,7 +4,6 @@ import { encodeTimelineEntry } from '../../wire/urgent-timeline.js';
 import { requireOwnMessage } from '../../rpc/auth/bot-scopes.js';
 import { session } from '../../rpc/auth/policies.js';
 import { decodeSeq, decodeTime } from '../../rpc/codec/decode.js';
-import { encodeMessage } from '../../rpc/codec/encode.js';
 import { unary } from '../../rpc/route.js';
 import type { Routes } from '../../rpc/route.js';
 
@@ -18,7 +17,7 @@ export const urgentRoutes: Routes<Chat> = [
     async (call, request, caller) => {
       const target = { conversationId: request.conversationId, seq: decodeSeq(request.seq) };
       const message = await call.chat.urgent.acknowledge(caller, target, decodeTime(request.openTime));
-      return { message: encodeMessage(message) };
+      return { message };
     },
   ),
 
@@ -29,7 +28,7 @@ export const urgentRoutes: Routes<Chat> = [
     async (call, request, caller) => {
       const target = { conversationId: request.conversationId, seq: decodeSeq(request.seq) };
       await requireOwnMessage(call.chat, caller, target);
-      return { message: encodeMessage(await call.chat.urgent.cancel(caller, target)) };
+      return { message: await call.chat.urgent.cancel(caller, target) };
     },
   ),
 

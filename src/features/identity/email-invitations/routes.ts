@@ -1,10 +1,8 @@
-import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { EmailInvitationService } from '../../../api/holdfast/v1/email_invitation_pb.js';
-import { inviteOutcomes, inviteeStates, skipReasons } from '../../../model/content/invitees.js';
+import { inviteeStates } from '../../../model/content/invitees.js';
 import { admin, anybody, provenAdminIf } from '../../../rpc/auth/policies.js';
 import { unary } from '../../../rpc/route.js';
 import type { Routes } from '../../../rpc/route.js';
-import { serviceRoles } from '../../../wire/service-names.js';
 import type { Arrivals } from './arrivals.js';
 import type { EmailInvitations } from './email-invitations.js';
 import type { InvitationSender } from './invitation-sender.js';
@@ -21,14 +19,9 @@ const ordinaryAdmin = { ...admin, priority: 'ordinary' } as const;
 
 export const emailInvitationRoutes: Routes<Services> = [
   unary(method.readAddressList, 'long', ordinaryAdmin, async (call, { content }, actor) => {
-    const { people, skipped, ignoredColumns } = await call.chat.emailInvitations.readList(actor, content);
-    return {
-      // Clients of 0.6.0 refuse a list with guests without it.
-      knowsGuests: true,
-      people: [...people],
-      ignoredColumns: [...ignoredColumns],
-      skipped: skipped.map((one) => ({ ...one, reason: skipReasons.indexOf(one.reason) + 1 })),
-    };
+    const list = await call.chat.emailInvitations.readList(actor, content);
+    // Clients of 0.6.0 refuse a list with guests without `knowsGuests`.
+    return { ...list, knowsGuests: true };
   }),
 
   unary(
@@ -39,12 +32,7 @@ export const emailInvitationRoutes: Routes<Services> = [
     async (call, request, actor) => {
       const results = await call.chat.emailInvitations.invite(actor, request);
       call.chat.invitationSender.job.wake();
-      return {
-        results: results.map(({ outcome, ...person }) => ({
-          person,
-          outcome: inviteOutcomes.indexOf(outcome) + 1,
-        })),
-      };
+      return { results: results.map(({ outcome, ...person }) => ({ person, outcome })) };
     },
   ),
 
@@ -53,11 +41,8 @@ export const emailInvitationRoutes: Routes<Services> = [
     const { items, counts, ...page } = await call.chat.emailInvitations.list(actor, query);
     return {
       ...page,
-      invitees: items.map(({ id, state, role, updateTime, failure, ...person }) => ({
-        ...{ id, person, failure, state: inviteeStates.indexOf(state) + 1, role: serviceRoles.valueOf(role) },
-        ...(updateTime > 0 && { updateTime: timestampFromMs(updateTime) }),
-      })),
-      counts: inviteeStates.map((state, i) => ({ state: i + 1, count: counts[state] ?? 0 })),
+      invitees: items.map((one) => ({ ...one, person: one, updateTime: one.updateTime || null })),
+      counts: inviteeStates.map((state) => ({ state, count: counts[state] ?? 0 })),
     };
   }),
 

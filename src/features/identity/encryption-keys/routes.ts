@@ -1,4 +1,3 @@
-import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { EncryptionService } from '../../../api/holdfast/v1/encryption_pb.js';
 import { GroupJoin } from '../../../api/holdfast/v1/conversation_pb.js';
 import { admin, session } from '../../../rpc/auth/policies.js';
@@ -8,7 +7,6 @@ import { unary } from '../../../rpc/route.js';
 import type { Routes } from '../../../rpc/route.js';
 import type { SetupStore } from '../../workspace/admin/setup-store.js';
 import { publicKeysOf } from './account-keys.js';
-import type { PersonKeys } from './account-keys.js';
 import type { DeviceMemory } from './device-memory.js';
 import type { Identities } from './identities.js';
 import type { Inboxes } from './inboxes.js';
@@ -32,20 +30,11 @@ export const encryptionRoutes: Routes<{
   readonly setup: SetupStore;
 }> = [
   unary(method.getEncryption, 'read', sending, async (call, _, caller) => {
-    const { devices, dehydrated, replaced, ...own } = await call.chat.encryptionKeys.own(caller);
+    const { dehydrated, ...own } = await call.chat.encryptionKeys.own(caller);
     return {
       ...own,
       sessionId: caller.sessionId,
-      devices: devices.map(({ requestTime, ...device }) => ({
-        ...device,
-        ...(requestTime !== undefined && { requestTime: timestampFromMs(requestTime) }),
-      })),
       ...(dehydrated && { dehydrated: { device: publicKeysOf(dehydrated), data: dehydrated.data } }),
-      replaced: replaced.map(({ replaceTime, expireTime, ...rest }) => ({
-        ...rest,
-        replaceTime: timestampFromMs(replaceTime),
-        expireTime: timestampFromMs(expireTime),
-      })),
     };
   }),
 
@@ -83,7 +72,7 @@ export const encryptionRoutes: Routes<{
     const people = await call.limits.page(caller.accountId, async () =>
       call.chat.encryptionKeys.keys(caller, request),
     );
-    return { people: people.map(encodePerson) };
+    return { people };
   }),
 
   unary(method.putSignature, 'change', member, async (call, request, caller) => {
@@ -116,8 +105,7 @@ export const encryptionRoutes: Routes<{
 
   unary(method.listInbox, 'read', member, async (call, { inbox, afterItemId }, caller) => {
     const list = async () => call.chat.inboxes.list(caller, inbox, afterItemId);
-    const { items, more } = await call.limits.page(caller.accountId, list);
-    return { items: [...items], more };
+    return call.limits.page(caller.accountId, list);
   }),
 
   unary(method.deleteInboxItems, 'change', member, async (call, request, caller) => {
@@ -137,7 +125,7 @@ export const encryptionRoutes: Routes<{
   unary(method.listBackupKeys, 'read', member, async (call, request, caller) => {
     const list = async () => call.chat.keyBackup.list(caller, request);
     const { items, nextPageToken } = await call.limits.page(caller.accountId, list);
-    return { keys: [...items], nextPageToken };
+    return { keys: items, nextPageToken };
   }),
 
   unary(method.createEncryptedConversation, 'long', member, async (call, request, caller) => {
@@ -150,18 +138,18 @@ export const encryptionRoutes: Routes<{
 
   unary(method.getRoster, 'read', sending, async (call, { conversationId, from, knownVersions }, caller) => {
     // Read first: if a restore comes between the two, the send is refused.
-    const generation = BigInt(call.chat.rewind()?.generation ?? 0);
+    const generation = call.chat.rewind()?.generation ?? 0;
     const get = async () => call.chat.rosters.get(caller, conversationId, from);
     const { entries, length, members, membersVersion } = await call.limits.page(caller.accountId, get);
     const known = new Set(knownVersions.slice(0, 2 * maxBatch));
     return {
-      entries: [...entries],
+      entries,
       length,
       members: members.map((one) => {
         const { accountId, username, version } = one;
-        return known.has(version) ? { accountId, username, version } : encodePerson(one);
+        return known.has(version) ? { accountId, username, version } : one;
       }),
-      membersVersion: BigInt(membersVersion),
+      membersVersion,
       generation,
     };
   }),
@@ -173,9 +161,3 @@ export const encryptionRoutes: Routes<{
     return {};
   }),
 ];
-
-function encodePerson(
-  person: PersonKeys,
-): Omit<PersonKeys, 'devices'> & { devices: PersonKeys['devices'][number][] } {
-  return { ...person, devices: [...person.devices] };
-}

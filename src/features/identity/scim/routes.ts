@@ -1,4 +1,3 @@
-import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { ScimService } from '../../../api/holdfast/v1/scim_pb.js';
 import { admin, provenAdmin } from '../../../rpc/auth/policies.js';
 import { unary } from '../../../rpc/route.js';
@@ -10,16 +9,13 @@ const { method } = ScimService;
 
 export const scimRoutes: Routes<{ readonly scim: Scim }> = [
   unary(method.getScimStatus, 'read', { ...admin, priority: 'ordinary' }, async (call, _, actor) => {
-    const { tokenTime, requestTime, errorTime, spared, troubles, ...rest } =
-      await call.chat.scim.access.status(actor);
+    const status = await call.chat.scim.access.status(actor);
     return {
-      ...rest,
+      ...status,
       url: scimUrl(call),
-      spared: [...spared],
-      troubles: [...troubles],
-      ...(tokenTime > 0 && { tokenTime: timestampFromMs(tokenTime) }),
-      ...(requestTime > 0 && { requestTime: timestampFromMs(requestTime) }),
-      ...(errorTime > 0 && { errorTime: timestampFromMs(errorTime) }),
+      tokenTime: status.tokenTime || null,
+      requestTime: status.requestTime || null,
+      errorTime: status.errorTime || null,
     };
   }),
 

@@ -1,4 +1,3 @@
-import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { AccountService } from '../../../api/holdfast/v1/account_pb.js';
 import type { LoginRequest } from '../../../api/holdfast/v1/session_pb.js';
 import {
@@ -59,7 +58,7 @@ export const signInRoutes: Routes<Services> = [
       if (pageOrigin !== '') {
         const origin = requireOwnOrigin(addresses, pageOrigin);
         const { ticket, url, expireTime } = await chat.signIns.begin({ ...request, origin });
-        return { ticket, url, expireTime: timestampFromMs(expireTime) };
+        return { ticket, url, expireTime };
       }
       const [page] = addresses.webServers;
       if (page === undefined) throw new ChatError('SIGN_IN_ADDRESS_UNKNOWN');
@@ -68,7 +67,7 @@ export const signInRoutes: Routes<Services> = [
       const typedCode = `${typed.slice(0, 4)}-${typed.slice(4)}`;
       const url = `${origin}${signInPath}`;
       const code = { url, typedCode, urlWithCode: `${url}?code=${typedCode}` };
-      return { ticket, ...code, expireTime: timestampFromMs(expireTime) };
+      return { ticket, ...code, expireTime };
     },
   ),
 
@@ -99,7 +98,7 @@ export const signInRoutes: Routes<Services> = [
       const origin = requireOwnOrigin(addresses, pageOrigin);
       const request = { provider, deviceName: '', address, origin };
       const { ticket, url, expireTime } = await chat.signIns.begin(request, caller);
-      return { ticket, url, expireTime: timestampFromMs(expireTime) };
+      return { ticket, url, expireTime };
     },
   ),
 
@@ -121,7 +120,10 @@ export const signInRoutes: Routes<Services> = [
       const { links, hasPassword, mayHavePassword } = await call.chat.signIns.links(caller);
       return {
         links: links.map(({ id, provider, label, createTime }) => ({
-          ...{ id, providerName: provider, label, createTime: timestampFromMs(createTime) },
+          id,
+          providerName: provider,
+          label,
+          createTime,
         })),
         ...{ hasPassword, mayUsePassword: mayHavePassword },
       };

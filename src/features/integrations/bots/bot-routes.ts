@@ -1,15 +1,17 @@
-import type { MessageInitShape } from '@bufbuild/protobuf';
-import { timestampFromMs } from '@bufbuild/protobuf/wkt';
-import { BotService } from '../../../api/holdfast/v1/bot_pb.js';
-import type { BotSchema, BotTokenSchema, HookSchema } from '../../../api/holdfast/v1/bot_pb.js';
+import {
+  BotReachSchema,
+  BotScopeSchema,
+  BotService,
+  HookEventSchema,
+} from '../../../api/holdfast/v1/bot_pb.js';
 import type { Caller } from '../../../chat/context/types.js';
-import type { Bot, BotToken, Hook } from '../../../model/bots.js';
+import type { Bot, BotToken } from '../../../model/bots.js';
 import { session } from '../../../rpc/auth/policies.js';
 import { linkOrigins } from '../../../rpc/http/page-link.js';
 import type { RequestContext } from '../../../rpc/request-context.js';
 import { unary } from '../../../rpc/route.js';
 import type { Routes } from '../../../rpc/route.js';
-import { eventNames, reachNames, scopeNames } from '../../../wire/bot-names.js';
+import { namesOf } from '../../../wire/enum-names.js';
 import type { BotOwner } from './accounts/bot-audit-log.js';
 import type { Bots } from './bots.js';
 import { webhookPath } from '../../../model/bots.js';
@@ -36,8 +38,8 @@ export const botRoutes: Routes<Services> = [
 
   unary(method.createBotToken, 'change', session, async (call, request, caller) => {
     call.limits.botAccess(caller);
-    const scope = scopeNames.nameOf(request.scope);
-    const reach = reachNames.nameOf(request.reach);
+    const scope = namesOf(BotScopeSchema).nameOf(request.scope);
+    const reach = namesOf(BotReachSchema).nameOf(request.reach);
     const made = await call.chat.bots.createToken(ownerOf(call, caller), { ...request, scope, reach });
     const webServers = linkOrigins(call.addresses);
     const pages = scope === 'read' ? [] : webServers.length > 0 ? webServers : [''];
@@ -52,9 +54,8 @@ export const botRoutes: Routes<Services> = [
 
   unary(method.createHook, 'change', session, async (call, request, caller) => {
     call.limits.botAccess(caller);
-    const events = request.events.flatMap((one) => eventNames.nameOf(one) ?? []);
-    const { hook, secret } = await call.chat.bots.createHook(ownerOf(call, caller), { ...request, events });
-    return { hook: encodeHook(hook), secret };
+    const events = request.events.flatMap((one) => namesOf(HookEventSchema).nameOf(one) ?? []);
+    return call.chat.bots.createHook(ownerOf(call, caller), { ...request, events });
   }),
 
   unary(method.deleteHook, 'change', session, async (call, request, caller) => {
@@ -88,45 +89,10 @@ function ownerOf({ address }: RequestContext<Services>, caller: Caller): BotOwne
   return { ...caller, address };
 }
 
-function encodeBot({ createTime, commands, tokens, hooks, ...bot }: Bot): MessageInitShape<typeof BotSchema> {
-  const lists = { commands: [...commands], tokens: tokens.map(encodeToken), hooks: hooks.map(encodeHook) };
-  return { ...bot, ...lists, createTime: timestampFromMs(createTime) };
+function encodeBot(bot: Bot) {
+  return { ...bot, tokens: bot.tokens.map(encodeToken) };
 }
 
-function encodeToken({
-  id,
-  scope,
-  label,
-  createTime,
-  urgentAlerts = false,
-  urgent = false,
-  reach = 'home',
-  creatorGone = false,
-}: BotToken): MessageInitShape<typeof BotTokenSchema> {
-  return {
-    id,
-    scope: scopeNames.valueOf(scope),
-    reach: reachNames.valueOf(reach),
-    label,
-    urgentAlerts,
-    urgent,
-    creatorGone,
-    createTime: timestampFromMs(createTime),
-  };
-}
-
-function encodeHook({
-  events,
-  createTime,
-  lastNumber,
-  creatorGone = false,
-  ...hook
-}: Hook): MessageInitShape<typeof HookSchema> {
-  return {
-    ...hook,
-    creatorGone,
-    events: events.map((one) => eventNames.valueOf(one)),
-    createTime: timestampFromMs(createTime),
-    lastNumber: BigInt(lastNumber),
-  };
+function encodeToken(token: BotToken) {
+  return { ...token, reach: token.reach ?? 'home' };
 }

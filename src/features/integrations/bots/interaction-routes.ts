@@ -5,7 +5,6 @@ import { decodeSeq } from '../../../rpc/codec/decode.js';
 import { unary } from '../../../rpc/route.js';
 import type { Routes } from '../../../rpc/route.js';
 import { decodeButton } from '../../../wire/content.js';
-import { encodeEphemeral, encodePress } from '../../../wire/interactions.js';
 import type { ButtonPresses } from './interactions/button-presses.js';
 import type { EphemeralReplies } from './interactions/ephemeral-replies.js';
 import type { SlashCommands } from './interactions/slash-commands.js';
@@ -26,7 +25,7 @@ export const interactionRoutes: Routes<Services> = [
   }),
 
   unary(method.listPresses, 'read', { ...session, bots: 'read' }, async (call, _, caller) => {
-    return { presses: (await call.chat.presses.list(caller)).map(encodePress) };
+    return { presses: await call.chat.presses.list(caller) };
   }),
 
   unary(
@@ -44,7 +43,7 @@ export const interactionRoutes: Routes<Services> = [
     call.limits.send(caller, Buffer.byteLength(request.text) + buttonBytes(buttons));
     const threadSeq = decodeSeq(request.threadSeq);
     const reply = await call.chat.ephemeral.post(caller, { ...request, threadSeq, buttons });
-    return { reply: encodeEphemeral(reply) };
+    return { reply };
   }),
 
   unary(method.replaceEphemeral, 'change', { ...session, bots: 'write' }, async (call, request, caller) => {
@@ -52,11 +51,11 @@ export const interactionRoutes: Routes<Services> = [
     const buttons = request.buttons.map(decodeButton);
     call.limits.send(caller, Buffer.byteLength(text) + buttonBytes(buttons));
     const change = { id, accountId, text, buttons };
-    return { reply: encodeEphemeral(await call.chat.ephemeral.replace(caller, change)) };
+    return { reply: await call.chat.ephemeral.replace(caller, change) };
   }),
 
   unary(method.listEphemeral, 'read', { ...session, breakGlass: true }, async (call, _, caller) => {
-    return { replies: (await call.chat.ephemeral.list(caller)).map(encodeEphemeral) };
+    return { replies: await call.chat.ephemeral.list(caller) };
   }),
 
   unary(

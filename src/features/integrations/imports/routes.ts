@@ -1,8 +1,7 @@
-import { timestampFromMs, timestampMs } from '@bufbuild/protobuf/wkt';
+import { timestampMs } from '@bufbuild/protobuf/wkt';
 import type { Timestamp } from '@bufbuild/protobuf/wkt';
 import { ImportService } from '../../../api/holdfast/v1/import_pb.js';
 import type * as api from '../../../api/holdfast/v1/import_pb.js';
-import { personStates } from '../../../model/imports.js';
 import type { ImportPlace, ImportedAccount } from '../../../model/imports.js';
 import { admin } from '../../../rpc/auth/policies.js';
 import { unary } from '../../../rpc/route.js';
@@ -15,14 +14,9 @@ export const importRoutes: Routes<{ readonly imports: ImportStore }> = [
   unary(method.importPeople, 'long', admin, async (call, request, actor) => {
     const { outcomes, marked, maxFileBytes } = await call.chat.imports.as(actor).people(request);
     return {
-      outcomes: outcomes.map(({ state, canOwn, restricted = false, ...account }) => ({
-        state: personStates.indexOf(state) + 1,
-        canOwn,
-        restricted,
-        account,
-      })),
+      outcomes: outcomes.map((one) => ({ ...one, account: one })),
       marked: marked.map(({ mark, ...account }) => ({ mark, account })),
-      maxFileBytes: BigInt(maxFileBytes),
+      maxFileBytes,
     };
   }),
 
@@ -33,20 +27,7 @@ export const importRoutes: Routes<{ readonly imports: ImportStore }> = [
       handles: request.handles,
     };
     const part = await call.chat.imports.as(actor).get(wanted);
-    return {
-      ...part,
-      headSeq: BigInt(part.headSeq),
-      lastTime: timestampFromMs(part.lastTime),
-      importedTime: timestampFromMs(part.importedTime),
-      throughSeq: BigInt(part.throughSeq),
-      ownSeq: BigInt(part.ownSeq),
-      seqs: part.seqs.map(BigInt),
-      extras: part.extras.map(({ seq, editTime, ...counts }) => ({
-        ...counts,
-        seq: BigInt(seq),
-        ...(editTime > 0 && { editTime: timestampFromMs(editTime) }),
-      })),
-    };
+    return { ...part, extras: part.extras.map((one) => ({ ...one, editTime: one.editTime || null })) };
   }),
 
   unary(method.importGroup, 'change', admin, async (call, request, actor) => {
@@ -62,13 +43,12 @@ export const importRoutes: Routes<{ readonly imports: ImportStore }> = [
 
   unary(method.importFile, 'long', { ...admin, bulk: true }, async (call, request, actor) => {
     const { source, key, name, data } = request;
-    const file = await call.chat.imports.as(actor).file({
+    return call.chat.imports.as(actor).file({
       ...{ source, key, name, data },
       owner: decodeAccount(request.owner),
       size: Number(request.size),
       offset: Number(request.offset),
     });
-    return { ...file, storedBytes: BigInt(file.storedBytes) };
   }),
 
   unary(method.importEmoji, 'long', admin, async (call, request, actor) => {
@@ -98,7 +78,7 @@ export const importRoutes: Routes<{ readonly imports: ImportStore }> = [
 
   unary(method.importChanges, 'long', admin, async (call, request, actor) => {
     const { reactions, text, validateOnly, fileId, fileName } = request;
-    const outcome = await call.chat.imports.as(actor).changes({
+    return call.chat.imports.as(actor).changes({
       ...{ reactions, text, validateOnly },
       place: decodePlace(request.place),
       seq: Number(request.seq),
@@ -106,24 +86,17 @@ export const importRoutes: Routes<{ readonly imports: ImportStore }> = [
       editTime: decodeTime(request.editTime),
       file: fileId === '' ? undefined : { id: fileId, name: fileName },
     });
-    return { ...outcome, missingFiles: [...outcome.missingFiles] };
   }),
 
   unary(method.importMembers, 'long', admin, async (call, request, actor) => {
     const { finish, open, archive, validateOnly, only } = request;
-    const {
-      removed = [],
-      withheld = [],
-      others = [],
-      ...counts
-    } = await call.chat.imports.as(actor).members({
+    return call.chat.imports.as(actor).members({
       ...{ finish, open, archive, validateOnly, only },
       place: decodePlace(request.place),
       members: request.members.map(({ account, moderator }) => ({ ...decodeAccount(account), moderator })),
       ownSeq: Number(request.ownSeq),
       readSeq: Number(request.readSeq),
     });
-    return { ...counts, removed: [...removed], withheld: [...withheld], others: [...others] };
   }),
 ];
 

@@ -1,27 +1,14 @@
-import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { session } from '../../../rpc/auth/policies.js';
 import { linkOrigins } from '../../../rpc/http/page-link.js';
 import type { Addresses } from '../../../rpc/request-context.js';
 import { unary } from '../../../rpc/route.js';
 import type { Routes } from '../../../rpc/route.js';
-import type { MessageInitShape } from '@bufbuild/protobuf';
-import { AlertSeverity, IntegrationService } from '../../../api/holdfast/v1/integration_pb.js';
+import { IntegrationService, JsonFieldsSchema } from '../../../api/holdfast/v1/integration_pb.js';
 import type * as api from '../../../api/holdfast/v1/integration_pb.js';
 import { webhookPath } from '../../../model/bots.js';
-import type {
-  AlertRules,
-  Integration,
-  IntegrationRequest,
-  PreviewedAlert,
-} from '../../../model/content/integrations.js';
-import {
-  decodeJsonFields,
-  decodeRules,
-  encodeJsonFields,
-  encodeRules,
-  pagingNames,
-  severityNames,
-} from '../../../wire/integrations.js';
+import type { AlertRules, Integration } from '../../../model/content/integrations.js';
+import { decodePlain } from '../../../wire/decode-plain.js';
+import { decodeRules, encodeRules } from '../../../wire/integrations.js';
 import type { Integrations, NewIntegration } from './integrations.js';
 import { invalidRule } from './rules.js';
 
@@ -59,7 +46,7 @@ export const integrationRoutes: Routes<{ readonly integrations: Integrations }> 
       call.limits.botAccess(caller);
       const change = {
         rules: rulesIn(request),
-        jsonFields: request.jsonFields && decodeJsonFields(request.jsonFields),
+        jsonFields: request.jsonFields && decodePlain(JsonFieldsSchema, request.jsonFields),
       };
       const updated = await call.chat.integrations.update(
         { ...caller, address: call.address },
@@ -85,15 +72,13 @@ export const integrationRoutes: Routes<{ readonly integrations: Integrations }> 
     },
   ),
   unary(method.previewAlertRules, 'read', session, async (call, request, caller) => {
-    const alerts = await call.chat.integrations.preview(caller, { ...request, rules: rulesIn(request) });
-    return { alerts: alerts.map(encodePreviewed) };
+    return { alerts: await call.chat.integrations.preview(caller, { ...request, rules: rulesIn(request) }) };
   }),
   unary(method.getJsonExample, 'read', session, async (call, request, caller) => {
-    const { time, fields } = await call.chat.integrations.example(caller, request);
-    return { fields: [...fields], ...(time !== undefined && { time: timestampFromMs(time) }) };
+    return call.chat.integrations.example(caller, request);
   }),
   unary(method.testIntegration, 'change', session, async (call, request, caller) => {
-    return { seq: BigInt(await call.chat.integrations.test(caller, request)) };
+    return { seq: await call.chat.integrations.test(caller, request) };
   }),
 ];
 
@@ -114,34 +99,6 @@ function encodeNew(addresses: Addresses, { integration, token }: NewIntegration)
   return { integration: encodeIntegration(integration), urls, token };
 }
 
-function encodeIntegration(integration: Integration): MessageInitShape<typeof api.IntegrationSchema> {
-  const { createTime, paging, rules, jsonFields, lastAccepted, lastRefused, ...rest } = integration;
-  const encodeRequest = (request: IntegrationRequest) => ({
-    ...request,
-    time: timestampFromMs(request.time),
-  });
-  return {
-    ...rest,
-    createTime: timestampFromMs(createTime),
-    paging: pagingNames.valueOf(paging),
-    rules: encodeRules(rules),
-    jsonFields: encodeJsonFields(jsonFields),
-    ...(lastAccepted && { lastAccepted: encodeRequest(lastAccepted) }),
-    ...(lastRefused && { lastRefused: encodeRequest(lastRefused) }),
-  };
-}
-
-function encodePreviewed(alert: PreviewedAlert): MessageInitShape<typeof api.PreviewedAlertSchema> {
-  const { time, seq, title, severity, labels, links, rule, pageTime, resolveTime } = alert;
-  return {
-    time: timestampFromMs(time),
-    seq: BigInt(seq),
-    title,
-    severity: severity ? severityNames.valueOf(severity) : AlertSeverity.UNSPECIFIED,
-    labels: [...labels],
-    links: [...links],
-    rule,
-    ...(pageTime !== undefined && { pageTime: timestampFromMs(pageTime) }),
-    ...(resolveTime !== undefined && { resolveTime: timestampFromMs(resolveTime) }),
-  };
+function encodeIntegration(integration: Integration) {
+  return { ...integration, rules: encodeRules(integration.rules) };
 }

@@ -1,9 +1,9 @@
-import { CallService } from '../../../api/holdfast/v1/call_pb.js';
+import { CallService, RingStateSchema } from '../../../api/holdfast/v1/call_pb.js';
 import { cachedSession, session } from '../../../rpc/auth/policies.js';
 import { decodeSeq } from '../../../rpc/codec/decode.js';
 import { unary } from '../../../rpc/route.js';
 import type { Routes } from '../../../rpc/route.js';
-import { ringStates } from '../../../wire/ring-state.js';
+import { namesOf } from '../../../wire/enum-names.js';
 import type { CallRecords } from './call-records.js';
 import type { Calls } from './calls.js';
 import type { Rings } from './rings.js';
@@ -50,7 +50,7 @@ export const callRoutes: Routes<{
 
   unary(method.ringMember, 'read', { ...session, breakGlass: true }, async (call, request, caller) => {
     const { conversationId, username } = request;
-    const state = ringStates.nameOf(request.state) ?? 'ringing';
+    const state = namesOf(RingStateSchema).nameOf(request.state) ?? 'ringing';
     await call.chat.rings.set(caller, { conversationId, username, state });
     return {};
   }),

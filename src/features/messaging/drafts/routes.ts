@@ -24,6 +24,6 @@ export const draftRoutes: Routes<{ readonly drafts: DraftStore }> = [
 
   unary(method.listDrafts, 'read', { ...session, breakGlass: true }, async (call, request, caller) => {
     const { items, nextPageToken, lastVersion } = await call.chat.drafts.list(caller, request);
-    return { drafts: items.map(encodeDraft), nextPageToken, lastVersion: BigInt(lastVersion) };
+    return { drafts: items.map(encodeDraft), nextPageToken, lastVersion };
   }),
 ];

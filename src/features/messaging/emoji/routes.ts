@@ -14,7 +14,7 @@ export const emojiRoutes: Routes<{ readonly emoji: EmojiStore }> = [
 
   unary(method.listEmoji, 'read', { ...session, breakGlass: true }, async (call, request, caller) => {
     const { items, nextPageToken } = await call.chat.emoji.list(caller, request.pageToken);
-    return { emoji: [...items], nextPageToken };
+    return { emoji: items, nextPageToken };
   }),
 
   // Besides admins, the emoji's creator may remove it.

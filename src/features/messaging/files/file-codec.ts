@@ -1,7 +1,5 @@
-import type { MessageInitShape } from '@bufbuild/protobuf';
-import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { FilePreview } from '../../../api/holdfast/v1/file_pb.js';
-import type { FilePlace as ApiPlace, SentFilesSchema } from '../../../api/holdfast/v1/file_pb.js';
+import type { FilePlace as ApiPlace } from '../../../api/holdfast/v1/file_pb.js';
 import type { SentFiles } from '../../../chat/context/types.js';
 import { decodeSeq } from '../../../rpc/codec/decode.js';
 import { encodeFile } from '../../../rpc/codec/encode-files.js';
@@ -9,9 +7,8 @@ import type { FilePlace, PreviewPixels } from './files.js';
 
 // Converts between the domain's types and the API's, for the routes and for HTTP.
 
-export function encodeSentFiles(sent: SentFiles): MessageInitShape<typeof SentFilesSchema> {
-  const { seq, sender, createTime, files } = sent;
-  return { seq: BigInt(seq), sender, createTime: timestampFromMs(createTime), files: files.map(encodeFile) };
+export function encodeSentFiles(sent: SentFiles) {
+  return { ...sent, files: sent.files.map(encodeFile) };
 }
 
 export function decodePlace(place: ApiPlace | undefined): FilePlace {

@@ -1,4 +1,3 @@
-import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { create, toBinary } from '@bufbuild/protobuf';
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import {
@@ -86,7 +85,7 @@ export const fileRoutes: Routes<{ readonly files: FileStore }> = [
     { ...session, bots: 'read', breakGlass: true },
     async (call, request, caller) => {
       const { token, expireTime } = await call.chat.files.createLink(caller, decodePlace(request.place));
-      return { path: linkPath(token), expireTime: timestampFromMs(expireTime) };
+      return { path: linkPath(token), expireTime };
     },
   ),
 

@@ -1,9 +1,7 @@
-import type { MessageInitShape } from '@bufbuild/protobuf';
-import { timestampFromMs, timestampMs } from '@bufbuild/protobuf/wkt';
+import { timestampMs } from '@bufbuild/protobuf/wkt';
 import { QuietService } from '../../../api/holdfast/v1/quiet_pb.js';
-import type { QuietHoursSchema, QuietWeek } from '../../../api/holdfast/v1/quiet_pb.js';
+import type { QuietWeek } from '../../../api/holdfast/v1/quiet_pb.js';
 import type { QuietHours, WeeklyHours } from '../../../model/quiet/quiet-hours.js';
-import type { QuietPeriod } from '../../../model/quiet/quiet-end.js';
 import { session } from '../../../rpc/auth/policies.js';
 import { unary } from '../../../rpc/route.js';
 import type { Routes } from '../../../rpc/route.js';
@@ -42,27 +40,16 @@ function hoursOf({ hours }: QuietWeek) {
   return hours.map(({ days, startMinute: start, endMinute: end }) => ({ days, start, end }));
 }
 
-function encodeQuietHours(quiet: QuietHours): MessageInitShape<typeof QuietHoursSchema> {
-  const { timeZone, hours, until, periods, people, words, mentions, conversations } = quiet;
+function encodeQuietHours(quiet: QuietHours) {
   return {
-    ...{ timeZone, week: weekOf(hours), periods: periods.map(periodOf) },
-    ...(until !== undefined && { quietUntil: timestampFromMs(until) }),
-    ...{ people: people.map((person) => ({ ...person })), words: [...words], mentions },
-    ...(quiet.urgent !== undefined && { urgent: quiet.urgent }),
+    ...quiet,
+    week: weekOf(quiet.hours),
+    quietUntil: quiet.until,
     escalations: quiet.escalations ?? true,
-    conversations: conversations.map((one) => {
-      const { conversationId } = one;
-      return { conversationId, week: weekOf(one.hours), periods: one.periods.map(periodOf) };
-    }),
+    conversations: quiet.conversations.map((one) => ({ ...one, week: weekOf(one.hours) })),
   };
 }
 
 function weekOf(hours: readonly WeeklyHours[]) {
-  return {
-    hours: hours.map(({ days, start, end }) => ({ days: [...days], startMinute: start, endMinute: end })),
-  };
-}
-
-function periodOf({ start, end }: QuietPeriod) {
-  return { start: timestampFromMs(start), end: timestampFromMs(end) };
+  return { hours: hours.map(({ days, start, end }) => ({ days, startMinute: start, endMinute: end })) };
 }

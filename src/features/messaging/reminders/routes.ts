@@ -1,9 +1,8 @@
-import { timestampFromMs, timestampMs } from '@bufbuild/protobuf/wkt';
+import { timestampMs } from '@bufbuild/protobuf/wkt';
 import { ReminderService } from '../../../api/holdfast/v1/reminder_pb.js';
 import { abridgerFor } from '../../../chat/message-views/abridged-teams.js';
 import { session } from '../../../rpc/auth/policies.js';
 import { decodeSeq } from '../../../rpc/codec/decode.js';
-import { encodeMessage } from '../../../rpc/codec/encode.js';
 import { unary } from '../../../rpc/route.js';
 import type { Routes } from '../../../rpc/route.js';
 import type { Reminders } from './reminders.js';
@@ -39,15 +38,8 @@ export const reminderRoutes: Routes<{ readonly reminders: Reminders }> = [
       call.chat.reminders.listTexts(caller),
     ]);
     const abridge = abridgerFor(caller, [...all, ...texts]);
-    const reminders = all.map(({ conversationId, seq, remindTime, due, message }) => ({
-      conversationId,
-      seq: BigInt(seq),
-      remindTime: timestampFromMs(remindTime),
-      due,
-      ...(message && { message: encodeMessage(abridge(message)) }),
-    }));
-    const textReminders = texts.map((one) => ({ ...one, remindTime: timestampFromMs(one.remindTime) }));
-    return { reminders, textReminders };
+    const reminders = all.map((one) => ({ ...one, message: one.message && abridge(one.message) }));
+    return { reminders, textReminders: texts };
   }),
 
   unary(method.removeReminder, 'change', { ...session, breakGlass: true }, async (call, request, caller) => {

@@ -1,8 +1,6 @@
-import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { PersonalService } from '../../../api/holdfast/v1/personal_pb.js';
 import { session } from '../../../rpc/auth/policies.js';
 import { decodeSeq } from '../../../rpc/codec/decode.js';
-import { encodeMessage } from '../../../rpc/codec/encode.js';
 import { unary } from '../../../rpc/route.js';
 import type { Routes } from '../../../rpc/route.js';
 import type { SavedStore } from './saved-store.js';
@@ -21,12 +19,6 @@ export const savedMessageRoutes: Routes<{ readonly saved: SavedStore }> = [
     const { items, nextPageToken } = await call.limits.page(caller.accountId, () =>
       call.chat.saved.list(caller, request),
     );
-    const messages = items.map(({ conversationId, seq, saveTime, message }) => ({
-      conversationId,
-      seq: BigInt(seq),
-      saveTime: timestampFromMs(saveTime),
-      ...(message && { message: encodeMessage(message) }),
-    }));
-    return { messages, nextPageToken };
+    return { messages: items, nextPageToken };
   }),
 ];

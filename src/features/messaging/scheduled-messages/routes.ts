@@ -1,7 +1,4 @@
-import type { MessageInitShape } from '@bufbuild/protobuf';
-import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { ScheduledService } from '../../../api/holdfast/v1/scheduled_pb.js';
-import type { ScheduledMessageSchema } from '../../../api/holdfast/v1/scheduled_pb.js';
 import type { ScheduledMessage } from '../../../model/scheduled.js';
 import { session } from '../../../rpc/auth/policies.js';
 import { decodeSeq, decodeTarget, decodeTime } from '../../../rpc/codec/decode.js';
@@ -42,13 +39,11 @@ export const scheduledMessageRoutes: Routes<{ readonly scheduled: ScheduledStore
   }),
 ];
 
-function encodeScheduled(message: ScheduledMessage): MessageInitShape<typeof ScheduledMessageSchema> {
-  const { sendTime, replyTo, threadSeq, refusal, ...rest } = message;
+function encodeScheduled({ replyTo, refusal, ...message }: ScheduledMessage) {
   return {
-    ...rest,
-    sendTime: timestampFromMs(sendTime),
-    replyToSeq: BigInt(replyTo),
-    threadSeq: BigInt(threadSeq),
-    ...(refusal && { refusalReason: refusal.reason, refusalMessage: refusal.message }),
+    ...message,
+    replyToSeq: replyTo,
+    refusalReason: refusal?.reason,
+    refusalMessage: refusal?.message,
   };
 }

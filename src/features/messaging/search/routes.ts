@@ -1,9 +1,8 @@
-import { timestampFromMs, timestampMs } from '@bufbuild/protobuf/wkt';
+import { timestampMs } from '@bufbuild/protobuf/wkt';
 import { NodeService } from '../../../api/holdfast/internal/v1/node_pb.js';
 import { MessageService } from '../../../api/holdfast/v1/message_pb.js';
 import type { IndexQuery, IndexResponse } from './search-index.js';
 import { runningNode, session } from '../../../rpc/auth/policies.js';
-import { encodeMessage } from '../../../rpc/codec/encode.js';
 import { encodeSummary } from '../../../rpc/codec/encode-group.js';
 import { unary } from '../../../rpc/route.js';
 import type { Routes } from '../../../rpc/route.js';
@@ -37,14 +36,13 @@ export const searchRoutes: Routes<Services> = [
         },
       });
       return {
-        hits: hits.map(({ message, excerpt, unjoinedGroup }) => ({
-          message: encodeMessage(message),
-          excerpt: excerpt.map((part) => ({ ...part })),
-          ...(unjoinedGroup && { unjoinedGroup: encodeSummary(unjoinedGroup) }),
+        hits: hits.map((hit) => ({
+          ...hit,
+          unjoinedGroup: hit.unjoinedGroup && encodeSummary(hit.unjoinedGroup),
         })),
         nextPageToken,
         cut: isCut,
-        ...(missingBefore > 0 && { missingBefore: timestampFromMs(missingBefore) }),
+        missingBefore: missingBefore || null,
       };
     },
   ),

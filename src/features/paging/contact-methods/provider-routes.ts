@@ -13,14 +13,7 @@ const { method } = PagingProviderService;
 
 export const providerRoutes: Routes<{ readonly providerStore: ProviderStore }> = [
   unary(method.listPagingProviders, 'read', admin, async (call, _, actor) => {
-    const setups = await call.chat.providerStore.list(actor);
-    return {
-      providers: setups.map(({ provider, settings, ...state }) => ({
-        ...state,
-        provider: pagingProviderNames.valueOf(provider),
-        ...(settings && { settings }),
-      })),
-    };
+    return { providers: await call.chat.providerStore.list(actor) };
   }),
 
   // It waits for the provider's check.

@@ -3,7 +3,7 @@ import { ChatError } from '../../../chat/errors/chat-error.js';
 import { admin, session } from '../../../rpc/auth/policies.js';
 import { unary } from '../../../rpc/route.js';
 import type { Routes } from '../../../rpc/route.js';
-import { contactKindNames, encodeContacts, encodePagingStatus } from '../../../wire/contact-methods.js';
+import { contactKindNames, encodePagingStatus } from '../../../wire/contact-methods.js';
 import type { ContactMethods } from './contact-methods.js';
 import type { PagingAdmin } from './paging-admin.js';
 import { contactReasons } from './reasons.js';
@@ -14,7 +14,7 @@ const { method } = ContactService;
 
 export const contactRoutes: Routes<Services> = [
   unary(method.getContacts, 'read', session, async (call, _, caller) => {
-    return { contacts: encodeContacts(await call.chat.contactMethods.get(caller)) };
+    return { contacts: await call.chat.contactMethods.get(caller) };
   }),
 
   unary(method.addContactMethod, 'long', session, async (call, request, caller) => {
@@ -24,7 +24,7 @@ export const contactRoutes: Routes<Services> = [
     // A method keeps getting and acknowledging pages after the session that added it has ended.
     await secondFactors.requireProof(caller);
     const id = await contactMethods.add(caller, { ...request, kind });
-    return { id, contacts: encodeContacts(await contactMethods.get(caller)) };
+    return { id, contacts: await contactMethods.get(caller) };
   }),
 
   unary(method.sendContactCode, 'long', session, async (call, { id }, caller) => {
@@ -34,17 +34,17 @@ export const contactRoutes: Routes<Services> = [
 
   unary(method.verifyContactMethod, 'change', session, async (call, { id, code }, caller) => {
     await call.chat.contactMethods.verify(caller, id, code);
-    return { contacts: encodeContacts(await call.chat.contactMethods.get(caller)) };
+    return { contacts: await call.chat.contactMethods.get(caller) };
   }),
 
   unary(method.updateContacts, 'change', session, async (call, request, caller) => {
     await call.chat.contactMethods.update(caller, request);
-    return { contacts: encodeContacts(await call.chat.contactMethods.get(caller)) };
+    return { contacts: await call.chat.contactMethods.get(caller) };
   }),
 
   unary(method.testContactMethod, 'long', session, async (call, { id }, caller) => {
     await call.chat.contactMethods.test(caller, id);
-    return { contacts: encodeContacts(await call.chat.contactMethods.get(caller)) };
+    return { contacts: await call.chat.contactMethods.get(caller) };
   }),
 
   unary(method.removeContactMethod, 'change', session, async (call, { id }, caller) => {

@@ -1,4 +1,3 @@
-import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { UrgentService } from '../../../api/holdfast/v1/urgent_pb.js';
 import type { Caller } from '../../../chat/context/types.js';
 import { abridgerFor } from '../../../chat/message-views/abridged-teams.js';
@@ -6,10 +5,8 @@ import type { UrgentAlert } from '../../../model/alerts.js';
 import { requireOwnMessage } from '../../../rpc/auth/bot-scopes.js';
 import { session } from '../../../rpc/auth/policies.js';
 import { decodeSeq, decodeTime } from '../../../rpc/codec/decode.js';
-import { encodeMessage } from '../../../rpc/codec/encode.js';
 import { unary } from '../../../rpc/route.js';
 import type { Routes } from '../../../rpc/route.js';
-import { encodeActions } from '../../../wire/urgent.js';
 import type { AlertLists } from './alert-lists.js';
 
 type Services = { readonly alertLists: AlertLists };
@@ -22,26 +19,22 @@ const listing = { ...session, bots: 'read', breakGlass: true } as const;
 export const alertRoutes: Routes<Services> = [
   unary(method.resolveUrgent, 'change', resolving, async (call, request, caller) => {
     await requireOwnMessage(call.chat, caller, requestOf(request));
-    return { message: encodeMessage(await call.chat.urgent.resolve(caller, requestOf(request))) };
+    return { message: await call.chat.urgent.resolve(caller, requestOf(request)) };
   }),
 
   unary(method.snoozeUrgent, 'change', working, async (call, request, caller) => {
     call.limits.send(caller, 0);
-    return {
-      message: encodeMessage(await call.chat.urgent.snooze(caller, requestOf(request), request.seconds)),
-    };
+    return { message: await call.chat.urgent.snooze(caller, requestOf(request), request.seconds) };
   }),
 
   unary(method.escalateUrgent, 'change', working, async (call, request, caller) => {
     call.limits.send(caller, 0);
-    return { message: encodeMessage(await call.chat.urgent.escalate(caller, requestOf(request))) };
+    return { message: await call.chat.urgent.escalate(caller, requestOf(request)) };
   }),
 
   unary(method.handOverUrgent, 'change', working, async (call, request, caller) => {
     call.limits.send(caller, 0);
-    return {
-      message: encodeMessage(await call.chat.urgent.handOver(caller, requestOf(request), request.to)),
-    };
+    return { message: await call.chat.urgent.handOver(caller, requestOf(request), request.to) };
   }),
 
   unary(method.listUnresolvedAlerts, 'read', listing, async (call, { conversationId }, caller) => {
@@ -74,11 +67,5 @@ function requestOf({
 
 function encodeAlerts(caller: Caller, alerts: readonly UrgentAlert[]) {
   const abridge = abridgerFor(caller, alerts);
-  return alerts.map(({ message, waitingFor, actions, nextStepTime, ...rest }) => ({
-    ...rest,
-    ...(nextStepTime !== undefined && { nextStepTime: timestampFromMs(nextStepTime) }),
-    message: encodeMessage(abridge(message)),
-    waitingFor: [...waitingFor],
-    actions: encodeActions(actions),
-  }));
+  return alerts.map((alert) => ({ ...alert, message: abridge(alert.message) }));
 }

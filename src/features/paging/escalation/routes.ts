@@ -1,13 +1,10 @@
-import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { UrgentService } from '../../../api/holdfast/v1/urgent_pb.js';
 import { abridgerFor } from '../../../chat/message-views/abridged-teams.js';
 import { session } from '../../../rpc/auth/policies.js';
 import { decodeSeq } from '../../../rpc/codec/decode.js';
-import { encodeMessage } from '../../../rpc/codec/encode.js';
 import { unary } from '../../../rpc/route.js';
 import type { Routes } from '../../../rpc/route.js';
 import { encodeUrgent } from '../../../wire/content.js';
-import { encodeActions, encodePolicy, urgentReaches } from '../../../wire/urgent.js';
 import type { EscalationPolicies } from './escalation-policies.js';
 import type { Reachability } from './reachability.js';
 
@@ -22,20 +19,8 @@ export const escalationRoutes: Routes<Services> = [
     { ...session, bots: 'read', breakGlass: true },
     async (call, request, caller) => {
       const target = { conversationId: request.conversationId, seq: decodeSeq(request.seq) };
-      const { urgent, nextStepTime, nextRoundTime, recipients, waitingFor, actions } =
-        await call.chat.reachability.details(caller, target);
-      return {
-        urgent: encodeUrgent(urgent),
-        waitingFor: [...waitingFor],
-        actions: encodeActions(actions),
-        ...(nextStepTime !== undefined && { nextStepTime: timestampFromMs(nextStepTime) }),
-        ...(nextRoundTime !== undefined && { nextRoundTime: timestampFromMs(nextRoundTime) }),
-        recipients: recipients.map(({ acknowledgeTime, reach, ...person }) => ({
-          ...person,
-          ...(acknowledgeTime !== undefined && { acknowledgeTime: timestampFromMs(acknowledgeTime) }),
-          ...(reach && { reach: urgentReaches.valueOf(reach) }),
-        })),
-      };
+      const details = await call.chat.reachability.details(caller, target);
+      return { ...details, urgent: encodeUrgent(details.urgent) };
     },
   ),
 
@@ -43,7 +28,7 @@ export const escalationRoutes: Routes<Services> = [
     const pending = await call.chat.reachability.pending(caller);
     const abridge = abridgerFor(caller, pending);
     return {
-      pending: pending.map(({ message, mayRing }) => ({ message: encodeMessage(abridge(message)), mayRing })),
+      pending: pending.map(({ message, mayRing }) => ({ message: abridge(message), mayRing })),
     };
   }),
 
@@ -52,7 +37,7 @@ export const escalationRoutes: Routes<Services> = [
     'read',
     { ...session, bots: 'read', breakGlass: true, onCallTokens: true },
     async (call, request, caller) => {
-      return { policy: encodePolicy(await call.chat.escalationPolicies.get(caller, request.conversationId)) };
+      return { policy: await call.chat.escalationPolicies.get(caller, request.conversationId) };
     },
   ),
 ];

@@ -1,15 +1,26 @@
-import { IncidentService } from '../../../api/holdfast/v1/incident_pb.js';
+import type { DescEnum, EnumShape } from '@bufbuild/protobuf';
+import {
+  IncidentMarkSchema,
+  IncidentService,
+  IncidentSeveritySchema,
+  IncidentStatusSchema,
+  IncidentVisibilitySchema,
+} from '../../../api/holdfast/v1/incident_pb.js';
+import type { AlertReference as ApiAlert } from '../../../api/holdfast/v1/incident_pb.js';
+import { ChatError } from '../../../chat/errors/chat-error.js';
+import type { AlertReference } from '../../../model/incidents/incident.js';
 import { session } from '../../../rpc/auth/policies.js';
 import { decodeSeq } from '../../../rpc/codec/decode.js';
 import { unary } from '../../../rpc/route.js';
 import type { Routes } from '../../../rpc/route.js';
-import { marks, severities, statuses, visibilities } from '../../../wire/incident-names.js';
+import { oneofOf } from '../../../wire/encode-plain.js';
+import { namesOf } from '../../../wire/enum-names.js';
 import type { Declarations } from './declarations.js';
 import type { IncidentChanges } from './incident-changes.js';
-import { decodeAlert, decodeName, encodeEntry, encodeIncident } from './incident-codec.js';
 import type { IncidentList } from './incident-list.js';
 import type { IncidentReader } from './incident-reader.js';
 import type { IncidentTimeline } from './incident-timeline.js';
+import { incidentReasons } from './reasons.js';
 
 type Services = {
   readonly declarations: Declarations;
@@ -29,13 +40,12 @@ export const incidentRoutes: Routes<Services> = [
   unary(method.declareIncident, 'change', declaring, async (call, request, caller) => {
     const { title, usernames, clientRequestId, conversationId, severity, visibility, alert } = request;
     call.limits.send(caller, 0);
-    const { incident, existing } = await call.chat.declarations.declare(caller, {
+    return call.chat.declarations.declare(caller, {
       ...{ title, usernames, clientRequestId, conversationId },
-      ...(severity && { severity: decodeName(severities, severity) }),
-      ...(visibility && { visibility: decodeName(visibilities, visibility) }),
+      ...(severity && { severity: decodeName(IncidentSeveritySchema, severity) }),
+      ...(visibility && { visibility: decodeName(IncidentVisibilitySchema, visibility) }),
       ...(alert && { alert: decodeAlert(alert) }),
     });
-    return { incident: encodeIncident(incident), existing };
   }),
 
   unary(method.changeIncident, 'change', working, async (call, request, caller) => {
@@ -44,13 +54,13 @@ export const incidentRoutes: Routes<Services> = [
     call.limits.send(caller, 0);
     const incident = await call.chat.incidentChanges.change(caller, {
       ...{ conversationId, clientRequestId, lead },
-      ...(severity && { severity: decodeName(severities, severity) }),
-      ...(status && { status: decodeName(statuses, status) }),
+      ...(severity && { severity: decodeName(IncidentSeveritySchema, severity) }),
+      ...(status && { status: decodeName(IncidentStatusSchema, status) }),
       ...(updateSeq > 0n && { updateSeq: decodeSeq(updateSeq) }),
       ...(updateIntervalSeconds !== undefined && { updateIntervalSeconds }),
       ...(announcementConversationId !== undefined && { announcementConversationId }),
     });
-    return { incident: encodeIncident(incident) };
+    return { incident };
   }),
 
   unary(method.attachAlert, 'change', working, async (call, { conversationId, alert, remove }, caller) => {
@@ -66,22 +76,21 @@ export const incidentRoutes: Routes<Services> = [
       caller,
       conversationId,
       decodeSeq(seq),
-      decodeName(marks, mark),
+      decodeName(IncidentMarkSchema, mark),
       remove,
     );
     return {};
   }),
 
   unary(method.getIncident, 'read', reading, async (call, { conversationId }, caller) => {
-    const incident = await call.chat.incidents.find(caller, conversationId);
-    return incident ? { incident: encodeIncident(incident) } : {};
+    return { incident: await call.chat.incidents.find(caller, conversationId) };
   }),
 
   unary(method.listIncidentTimeline, 'read', reading, async (call, request, caller) => {
     const { items, nextPageToken } = await call.limits.list(caller.accountId, async () =>
       call.chat.incidentTimeline.page(caller, request.conversationId, request),
     );
-    return { entries: items.map(encodeEntry), nextPageToken };
+    return { entries: items.map((entry) => ({ ...entry, type: oneofOf(entry) })), nextPageToken };
   }),
 
   unary(method.listIncidents, 'read', reading, async (call, request, caller) => {
@@ -89,6 +98,17 @@ export const incidentRoutes: Routes<Services> = [
     const { items, nextPageToken } = await call.limits.list(caller.accountId, async () =>
       call.chat.incidentList.page(caller, query),
     );
-    return { incidents: items.map(encodeIncident), nextPageToken };
+    return { incidents: items, nextPageToken };
   }),
 ];
+
+/** Throws INCIDENT_INVALID. An unknown visibility must not become the default, which is public. */
+function decodeName<Schema extends DescEnum>(schema: Schema, value: EnumShape<Schema>) {
+  const name = namesOf(schema).nameOf(value);
+  if (name === undefined) throw new ChatError(incidentReasons.INCIDENT_INVALID);
+  return name;
+}
+
+function decodeAlert(alert: ApiAlert | undefined): AlertReference {
+  return { conversationId: alert?.conversationId ?? '', seq: decodeSeq(alert?.seq ?? 0n) };
+}

@@ -1,16 +1,15 @@
-import { timestampFromMs, timestampMs } from '@bufbuild/protobuf/wkt';
-import { HeartbeatProblem, MonitorService } from '../../../api/holdfast/v1/monitor_pb.js';
+import { timestampMs } from '@bufbuild/protobuf/wkt';
+import { AlertSourceKindSchema, MonitorService } from '../../../api/holdfast/v1/monitor_pb.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { heartbeatPath } from '../../../model/content/monitors.js';
-import type { AlertSource, MaintenanceWindow } from '../../../model/content/monitors.js';
 import { session } from '../../../rpc/auth/policies.js';
 import { linkOrigins } from '../../../rpc/http/page-link.js';
 import type { Addresses } from '../../../rpc/request-context.js';
 import { unary } from '../../../rpc/route.js';
 import type { Routes } from '../../../rpc/route.js';
-import { heartbeatProblems, heartbeatStates, sourceKinds } from '../../../wire/monitor-names.js';
+import { namesOf } from '../../../wire/enum-names.js';
 import type { AlertWindows } from './alert-windows.js';
-import type { Heartbeats, ShownMonitor } from './heartbeats.js';
+import type { Heartbeats } from './heartbeats.js';
 import { monitorReasons } from './reasons.js';
 
 const { method } = MonitorService;
@@ -22,7 +21,7 @@ export const monitorRoutes: Routes<{ readonly heartbeats: Heartbeats; readonly a
       'read',
       { ...session, onCallTokens: true },
       async (call, { conversationId }, caller) => ({
-        monitors: (await call.chat.heartbeats.list(caller, conversationId)).map(encodeMonitor),
+        monitors: await call.chat.heartbeats.list(caller, conversationId),
       }),
     ),
 
@@ -35,7 +34,7 @@ export const monitorRoutes: Routes<{ readonly heartbeats: Heartbeats; readonly a
           { ...caller, address: call.address },
           request,
         );
-        return { monitor: encodeMonitor(monitor), urls: urlsOf(call.addresses, token) };
+        return { monitor, urls: urlsOf(call.addresses, token) };
       },
     ),
 
@@ -44,9 +43,7 @@ export const monitorRoutes: Routes<{ readonly heartbeats: Heartbeats; readonly a
       'change',
       { ...session, onCallTokens: true },
       async (call, request, caller) => ({
-        monitor: encodeMonitor(
-          await call.chat.heartbeats.update({ ...caller, address: call.address }, request),
-        ),
+        monitor: await call.chat.heartbeats.update({ ...caller, address: call.address }, request),
       }),
     ),
 
@@ -68,17 +65,16 @@ export const monitorRoutes: Routes<{ readonly heartbeats: Heartbeats; readonly a
     ),
 
     unary(method.listAlertSources, 'read', session, async (call, { conversationId }, caller) => {
-      const { sources, ...rights } = await call.chat.alertWindows.sources(caller, conversationId);
-      return { ...rights, sources: sources.map(encodeSource) };
+      return call.chat.alertWindows.sources(caller, conversationId);
     }),
 
     unary(method.listMaintenanceWindows, 'read', session, async (call, { conversationId }, caller) => ({
-      windows: (await call.chat.alertWindows.list(caller, conversationId)).map(encodeWindow),
+      windows: await call.chat.alertWindows.list(caller, conversationId),
     })),
 
     unary(method.startMaintenanceWindow, 'change', session, async (call, request, caller) => {
       const { conversationId, id, source, startTime, endTime, durationSeconds, reason } = request;
-      const kind = source && sourceKinds.nameOf(source.kind);
+      const kind = source && namesOf(AlertSourceKindSchema).nameOf(source.kind);
       if (!source || !kind) throw new ChatError(monitorReasons.ALERT_SOURCE_NOT_FOUND);
       const window = await call.chat.alertWindows.start(
         { ...caller, address: call.address },
@@ -87,7 +83,7 @@ export const monitorRoutes: Routes<{ readonly heartbeats: Heartbeats; readonly a
           ...{ startTime: startTime && timestampMs(startTime), endTime: endTime && timestampMs(endTime) },
         },
       );
-      return { window: encodeWindow(window) };
+      return { window };
     }),
 
     unary(method.endMaintenanceWindow, 'change', session, async (call, request, caller) => {
@@ -101,40 +97,4 @@ function urlsOf(addresses: Addresses, token: string): string[] {
   return (origins.length > 0 ? origins : ['']).map(
     (one) => `${one.replace(/\/$/, '')}${heartbeatPath}${token}`,
   );
-}
-
-function encodeMonitor(monitor: ShownMonitor) {
-  const {
-    state,
-    problem,
-    lastCallTime,
-    deadline,
-    downTime,
-    maintenanceEndTime,
-    startTime,
-    cron = '',
-    timeZone = '',
-    ...rest
-  } = monitor;
-  return {
-    ...rest,
-    cron,
-    timeZone,
-    ...(startTime !== undefined && { startTime: timestampFromMs(startTime) }),
-    state: heartbeatStates.valueOf(state),
-    problem: problem ? heartbeatProblems.valueOf(problem) : HeartbeatProblem.UNSPECIFIED,
-    ...(lastCallTime !== undefined && { lastCallTime: timestampFromMs(lastCallTime) }),
-    ...(deadline !== undefined && { deadline: timestampFromMs(deadline) }),
-    ...(downTime !== undefined && { downTime: timestampFromMs(downTime) }),
-    ...(maintenanceEndTime !== undefined && { maintenanceEndTime: timestampFromMs(maintenanceEndTime) }),
-  };
-}
-
-function encodeSource(source: AlertSource) {
-  return { ...source, kind: sourceKinds.valueOf(source.kind) };
-}
-
-function encodeWindow({ source, startTime, endTime, ...rest }: MaintenanceWindow) {
-  const times = { startTime: timestampFromMs(startTime), endTime: timestampFromMs(endTime) };
-  return { ...rest, ...times, source: encodeSource(source) };
 }

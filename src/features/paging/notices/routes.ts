@@ -1,9 +1,7 @@
-import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { NoticeService } from '../../../api/holdfast/v1/notice_pb.js';
 import { abridgerFor } from '../../../chat/message-views/abridged-teams.js';
 import { maxNotices } from '../../../model/notice.js';
 import { session } from '../../../rpc/auth/policies.js';
-import { encodeMessage } from '../../../rpc/codec/encode.js';
 import { unary } from '../../../rpc/route.js';
 import type { Routes } from '../../../rpc/route.js';
 import type { Notices } from './notices.js';
@@ -14,12 +12,10 @@ export const noticeRoutes: Routes<{ readonly notices: Notices }> = [
   unary(method.listNotices, 'read', { ...session, breakGlass: true }, async (call, _, caller) => {
     const all = await call.chat.notices.list(caller);
     const abridge = abridgerFor(caller, all);
-    const notices = all.map(({ time, isMember, message, onCall, ...notice }) => ({
-      ...notice,
-      time: timestampFromMs(time),
-      member: isMember,
-      ...(onCall && { onCall: { ...onCall, startTime: timestampFromMs(onCall.startTime) } }),
-      ...(message && { message: encodeMessage(abridge(message)) }),
+    const notices = all.map((one) => ({
+      ...one,
+      member: one.isMember,
+      message: one.message && abridge(one.message),
     }));
     return { notices };
   }),

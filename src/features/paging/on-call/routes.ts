@@ -1,4 +1,3 @@
-import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { OnCallService } from '../../../api/holdfast/v1/on_call_pb.js';
 import { assertNotSilenced, requireMember } from '../../../chat/people/restrictions.js';
 import type { Actor } from '../../../chat/service/staff.js';
@@ -15,8 +14,8 @@ import {
   decodeTiming,
   encodeCalendar,
   encodeOverride,
+  encodePeriod,
   encodeSchedule,
-  encodeShift,
   optionalTime,
 } from '../../../wire/on-call.js';
 import type { Overrides } from './overrides.js';
@@ -63,11 +62,11 @@ export const onCallRoutes: Routes<Services> = [
       return {
         calendars: calendars.map(encodeCalendar),
         schedules: schedules.map(encodeSchedule),
-        now: timestampFromMs(now),
+        now,
       };
     }
     const { schedules, now } = await call.limits.list(accountIdOf(actor), async () => views.list(actor));
-    return { schedules: schedules.map(encodeSchedule), now: timestampFromMs(now) };
+    return { schedules: schedules.map(encodeSchedule), now };
   }),
 
   unary(method.getSchedule, 'read', { ...reader, onCallTokens: true }, async (call, request, actor) => {
@@ -85,12 +84,7 @@ export const onCallRoutes: Routes<Services> = [
         decodeTiming(request),
       ),
     );
-    return {
-      calendar: encodeCalendar(preview),
-      affected: [...preview.affected],
-      changes: preview.changes.map(({ username, time }) => ({ username, time: timestampFromMs(time) })),
-      effectiveTime: timestampFromMs(preview.effectiveTime),
-    };
+    return { ...preview, calendar: encodeCalendar(preview) };
   }),
 
   unary(
@@ -104,10 +98,12 @@ export const onCallRoutes: Routes<Services> = [
         optionalTime(request.time),
       );
       return {
-        ...{ name, timeZone, time: timestampFromMs(time) },
-        shifts: shifts.map(encodeShift),
-        ...(shift && { shift: encodeShift(shift) }),
-        ...(next && { next: encodeShift(next) }),
+        name,
+        timeZone,
+        time,
+        shifts: shifts.map(encodePeriod),
+        shift: shift && encodePeriod(shift),
+        next: next && encodePeriod(next),
       };
     },
   ),
@@ -175,11 +171,7 @@ export const onCallRoutes: Routes<Services> = [
   }),
 
   unary(method.getOnCallSettings, 'read', { ...session, breakGlass: true }, async (call, _, caller) => {
-    const { leadMinutes, feeds } = await call.chat.onCall.settings.get(caller);
-    return {
-      leadMinutes,
-      feeds: feeds.map((one) => ({ ...one, createTime: timestampFromMs(one.createTime) })),
-    };
+    return call.chat.onCall.settings.get(caller);
   }),
 
   unary(method.setShiftReminder, 'change', session, async (call, { leadMinutes }, caller) => {

@@ -2,9 +2,8 @@ import { UrgentSenders, UrgentService } from '../../../api/holdfast/v1/urgent_pb
 import { afterCommit } from '../../../chat/errors/after-commit.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import type { EscalationPolicies } from '../escalation/escalation-policies.js';
-import { encodePagingOverview } from '../../../wire/escalation-paths.js';
 import { encodePolicyReach } from '../../../wire/policy-reach.js';
-import { decodePolicy, encodePolicy } from '../../../wire/urgent.js';
+import { decodePolicy } from '../../../wire/urgent.js';
 import { session } from '../../../rpc/auth/policies.js';
 import { linkOrigins } from '../../../rpc/http/page-link.js';
 import { unary } from '../../../rpc/route.js';
@@ -34,7 +33,7 @@ export const policyReachRoutes: Routes<Services> = [
       call.limits.send(caller, 0);
       const stored = await call.chat.escalationPolicies.set(caller, conversationId, decodePolicy(policy));
       const reach = await afterCommit(async () => call.chat.policyPreviews.get(caller, conversationId));
-      return { policy: encodePolicy(stored), reach: encodePolicyReach(reach) };
+      return { policy: stored, reach: encodePolicyReach(reach) };
     },
   ),
 
@@ -58,10 +57,8 @@ export const policyReachRoutes: Routes<Services> = [
   ),
 
   unary(method.listEscalationPaths, 'read', { ...session, breakGlass: true }, async (call, _, caller) =>
-    encodePagingOverview(
-      await call.limits.list(caller.accountId, async () =>
-        call.chat.escalationPaths.list(caller, linkOrigins(call.addresses)),
-      ),
+    call.limits.list(caller.accountId, async () =>
+      call.chat.escalationPaths.list(caller, linkOrigins(call.addresses)),
     ),
   ),
 ];

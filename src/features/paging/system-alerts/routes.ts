@@ -15,6 +15,6 @@ export const systemAlertRoutes: Routes<{ readonly systemAlerts: SystemAlerts }> 
 
   unary(method.sendTestAlert, 'change', admin, async (call, { clientMessageId }, actor) => {
     const { conversationId, seq } = await call.chat.systemAlerts.test(actor, clientMessageId);
-    return { conversationId, seq: BigInt(seq) };
+    return { conversationId, seq };
   }),
 ];

@@ -1,10 +1,7 @@
-import type { MessageInitShape } from '@bufbuild/protobuf';
-import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { AccountService } from '../../../api/holdfast/v1/account_pb.js';
 import { AdminService } from '../../../api/holdfast/v1/admin_pb.js';
-import type { ManagedAccountSchema } from '../../../api/holdfast/v1/admin_pb.js';
 import type { ManagedAccount } from '../../../chat/context/types.js';
-import { accountStates, serviceRoles, suspensionCauses } from '../../../wire/service-names.js';
+import { serviceRoles, suspensionCauses } from '../../../wire/service-names.js';
 import { admin, anybody, provenAdmin, provenAdminIf } from '../../../rpc/auth/policies.js';
 import { encodeAccount } from '../../../rpc/codec/encode.js';
 import { pageLink } from '../../../rpc/http/page-link.js';
@@ -93,7 +90,7 @@ export const adminAccountRoutes: Routes<Services> = [
 
   unary(AdminService.method.createResetLink, 'long', provenAdmin, async (call, request, actor) => {
     const { code, expireTime } = await call.chat.resets.create(actor, request.username);
-    return { link: pageLink(call, 'reset', code), expireTime: timestampFromMs(expireTime) };
+    return { link: pageLink(call, 'reset', code), expireTime };
   }),
 
   unary(AdminService.method.resetSecondFactor, 'long', provenAdmin, async (call, request, actor) => {
@@ -102,21 +99,11 @@ export const adminAccountRoutes: Routes<Services> = [
   }),
 ];
 
-function encodeManagedAccount(account: ManagedAccount): MessageInitShape<typeof ManagedAccountSchema> {
-  const { role, state, silenced, withoutPassword, secondFactor, suspension } = account;
+function encodeManagedAccount(account: ManagedAccount) {
+  const { suspension } = account;
   return {
+    ...account,
     account: encodeAccount(account),
-    role: serviceRoles.valueOf(role),
-    state: accountStates.valueOf(state),
-    silenced,
-    withoutPassword,
-    secondFactor,
-    ...(suspension && {
-      suspension: {
-        provider: suspension.provider,
-        cause: suspensionCauses.valueOf(suspension.cause),
-        createTime: timestampFromMs(suspension.createTime),
-      },
-    }),
+    suspension: suspension && { ...suspension, cause: suspensionCauses.valueOf(suspension.cause) },
   };
 }

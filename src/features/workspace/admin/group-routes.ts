@@ -1,4 +1,3 @@
-import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { AdminService } from '../../../api/holdfast/v1/admin_pb.js';
 import { admin } from '../../../rpc/auth/policies.js';
 import { unary } from '../../../rpc/route.js';
@@ -14,13 +13,7 @@ const { method } = AdminService;
 export const adminGroupRoutes: Routes<Services> = [
   unary(method.listManagedGroups, 'long', admin, async (call, request, actor) => {
     const { items, nextPageToken } = await call.chat.allGroups.list(actor, request);
-    return {
-      groups: items.map(({ createTime, ...group }) => ({
-        ...group,
-        createTime: timestampFromMs(createTime),
-      })),
-      nextPageToken,
-    };
+    return { groups: items, nextPageToken };
   }),
 
   unary(method.archiveGroup, 'change', admin, async (call, request, actor) => {

@@ -1,11 +1,6 @@
-import type { MessageInitShape } from '@bufbuild/protobuf';
-import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { AccountService } from '../../../api/holdfast/v1/account_pb.js';
 import { AdminService } from '../../../api/holdfast/v1/admin_pb.js';
-import type { ServiceInvitationSchema } from '../../../api/holdfast/v1/admin_pb.js';
-import type { ServiceInvitation } from '../../../chat/context/types.js';
-import { layouts } from '../../../wire/layouts.js';
-import { registrations, serviceRoles } from '../../../wire/service-names.js';
+import { serviceRoles } from '../../../wire/service-names.js';
 import { admin, anybody, provenAdminIf, session } from '../../../rpc/auth/policies.js';
 import { decodeTime } from '../../../rpc/codec/decode.js';
 import { pageLink } from '../../../rpc/http/page-link.js';
@@ -30,13 +25,13 @@ export const adminInvitationRoutes: Routes<Services> = [
       ]);
       const found = invitation === '' ? undefined : await chat.invitations.look(invitation);
       return {
-        registration: registrations.valueOf(registration),
+        registration,
         invited: found !== undefined,
         makesOwner: found?.role === 'owner',
         awaitsOwner,
         url: addresses.url ?? '',
         serviceName: name,
-        defaultLayout: layouts.valueOf(defaultLayout),
+        defaultLayout,
       };
     },
   ),
@@ -46,8 +41,7 @@ export const adminInvitationRoutes: Routes<Services> = [
     'long',
     { ...session, operator: true, priority: 'exempt' },
     async (call, { invitation }, caller) => {
-      const role = await call.chat.invitations.accept(caller, invitation, call.address);
-      return { role: serviceRoles.valueOf(role) };
+      return { role: await call.chat.invitations.accept(caller, invitation, call.address) };
     },
   ),
 
@@ -64,13 +58,12 @@ export const adminInvitationRoutes: Routes<Services> = [
         role,
         groups: request.groups,
       });
-      return { invitation: encodeServiceInvitation(invitation), link: pageLink(call, 'signup', code) };
+      return { invitation, link: pageLink(call, 'signup', code) };
     },
   ),
 
   unary(AdminService.method.listServiceInvitations, 'read', admin, async (call, _, actor) => {
-    const invitations = await call.chat.invitations.list(actor);
-    return { invitations: invitations.map(encodeServiceInvitation) };
+    return { invitations: await call.chat.invitations.list(actor) };
   }),
 
   unary(AdminService.method.revokeServiceInvitation, 'change', admin, async (call, request, actor) => {
@@ -78,19 +71,3 @@ export const adminInvitationRoutes: Routes<Services> = [
     return {};
   }),
 ];
-
-function encodeServiceInvitation({
-  createTime,
-  expireTime,
-  role,
-  groupIds = [],
-  ...invitation
-}: ServiceInvitation): MessageInitShape<typeof ServiceInvitationSchema> {
-  return {
-    ...invitation,
-    groupIds: [...groupIds],
-    createTime: timestampFromMs(createTime),
-    expireTime: timestampFromMs(expireTime),
-    role: serviceRoles.valueOf(role),
-  };
-}

@@ -1,24 +1,14 @@
-import type { MessageInitShape } from '@bufbuild/protobuf';
-import { timestampFromMs } from '@bufbuild/protobuf/wkt';
-import { Registration } from '../../../api/holdfast/v1/account_pb.js';
-import { AdminService, SecondFactorRule } from '../../../api/holdfast/v1/admin_pb.js';
-import type {
-  AuditEntrySchema,
-  ServiceSettingsSchema,
-  ServiceSetupSchema,
-} from '../../../api/holdfast/v1/admin_pb.js';
-import type { AuditEntry } from '../../../chat/context/types.js';
+import { LayoutSchema, Registration } from '../../../api/holdfast/v1/account_pb.js';
+import { AdminService, SecondFactorRule, SetupStepSchema } from '../../../api/holdfast/v1/admin_pb.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import type { ServiceSetup } from '../../../model/service-setup.js';
 import type { ServiceSettings } from '../../../model/types.js';
-import { layouts } from '../../../wire/layouts.js';
 import { shownRegistration } from '../../../chat/service/service-settings.js';
 import type { ServerContext } from '../../../rpc/request-context.js';
-import { auditActors, registrations, secondFactorRules } from '../../../wire/service-names.js';
-import { setupStepNames } from '../../../wire/setup-steps.js';
+import { namesOf } from '../../../wire/enum-names.js';
+import { registrations, secondFactorRules } from '../../../wire/service-names.js';
 import { admin, provenAdminIf } from '../../../rpc/auth/policies.js';
 import { decodeTime } from '../../../rpc/codec/decode.js';
-import { encodeBackupSchedule } from '../../../rpc/codec/encode-backup.js';
 import { unary } from '../../../rpc/route.js';
 import type { Routes } from '../../../rpc/route.js';
 import type { AuditLog } from './audit-log.js';
@@ -47,7 +37,7 @@ export const adminSettingsRoutes: Routes<Services> = [
     if (time === undefined || Math.abs(time - clock.shown()) > maxDifference)
       throw new ChatError(adminReasons.DATE_DIFFERS);
     clock.confirmDate();
-    return { time: timestampFromMs(clock.now()), confirmed: clock.confirmedNow() !== undefined };
+    return { time: clock.now(), confirmed: clock.confirmedNow() !== undefined };
   }),
 
   unary(method.getLastBackup, 'read', admin, async (call, _, actor) => {
@@ -56,12 +46,7 @@ export const adminSettingsRoutes: Routes<Services> = [
     // A snapshot beside the data is no substitute for a backup.
     const scheduled = schedule?.local ? undefined : schedule?.lastSuccess;
     const time = scheduled ? Math.max(scheduled.time, manual ?? 0) : manual;
-    const { backupCommand: command = '' } = call.server;
-    return {
-      command,
-      ...(time !== undefined && { backupTime: timestampFromMs(time) }),
-      ...(schedule && { schedule: encodeBackupSchedule(schedule) }),
-    };
+    return { command: call.server.backupCommand, backupTime: time, schedule };
   }),
 
   unary(method.noteBackup, 'change', admin, async (call, request, actor) => {
@@ -99,9 +84,9 @@ export const adminSettingsRoutes: Routes<Services> = [
   unary(method.updateServiceSetup, 'change', admin, async (call, request, actor) => {
     const setup = await call.chat.setup.update(actor, {
       name: request.name,
-      defaultLayout: layouts.nameOf(request.defaultLayout),
+      defaultLayout: namesOf(LayoutSchema).nameOf(request.defaultLayout),
       defaultGroups: request.defaultGroups?.groups,
-      completeStep: setupStepNames.nameOf(request.completeStep),
+      completeStep: namesOf(SetupStepSchema).nameOf(request.completeStep),
       finishGuide: request.finishGuide,
     });
     return { setup: encodeServiceSetup(setup) };
@@ -109,7 +94,7 @@ export const adminSettingsRoutes: Routes<Services> = [
 
   unary(method.listAuditLog, 'long', admin, async (call, request, actor) => {
     const { items, nextPageToken } = await call.chat.auditLog.list(actor, request);
-    return { entries: items.map(encodeAuditEntry), nextPageToken };
+    return { entries: items, nextPageToken };
   }),
 ];
 
@@ -117,37 +102,14 @@ function decodeRule(rule = SecondFactorRule.UNSPECIFIED): ServiceSettings['secon
   return secondFactorRules.nameOf(rule);
 }
 
-function encodeServiceSettings(
-  settings: ServiceSettings,
-  server: ServerContext,
-): MessageInitShape<typeof ServiceSettingsSchema> {
-  const { secondFactor, secondFactorTime: time, ...numbers } = settings;
+function encodeServiceSettings(settings: ServiceSettings, server: ServerContext) {
   return {
-    ...numbers,
-    registration: registrations.valueOf(shownRegistration(settings, server)),
-    secondFactor: secondFactorRules.valueOf(secondFactor),
-    ...(time > 0 && { secondFactorTime: timestampFromMs(time) }),
+    ...settings,
+    registration: shownRegistration(settings, server),
+    secondFactorTime: settings.secondFactorTime || null,
   };
 }
 
-function encodeServiceSetup(setup: ServiceSetup): MessageInitShape<typeof ServiceSetupSchema> {
-  const { name = '', defaultLayout, defaultGroups, completedSteps } = setup;
-  const guide = completedSteps && {
-    completedSteps: completedSteps.map((step) => setupStepNames.valueOf(step)),
-  };
-  return {
-    name,
-    defaultLayout: layouts.valueOf(defaultLayout),
-    defaultGroups: [...defaultGroups],
-    ...(guide && { guide }),
-  };
-}
-
-function encodeAuditEntry({
-  number,
-  time,
-  by,
-  ...entry
-}: AuditEntry): MessageInitShape<typeof AuditEntrySchema> {
-  return { ...entry, number: BigInt(number), time: timestampFromMs(time), by: auditActors.valueOf(by) };
+function encodeServiceSetup({ completedSteps, ...setup }: ServiceSetup) {
+  return { ...setup, guide: completedSteps && { completedSteps } };
 }

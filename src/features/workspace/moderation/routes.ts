@@ -1,18 +1,11 @@
-import type { MessageInitShape } from '@bufbuild/protobuf';
-import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { AdminService } from '../../../api/holdfast/v1/admin_pb.js';
-import type { ServiceReportSchema } from '../../../api/holdfast/v1/admin_pb.js';
 import { ConversationKind, ConversationService } from '../../../api/holdfast/v1/conversation_pb.js';
-import type { ReportedMessageSchema } from '../../../api/holdfast/v1/conversation_pb.js';
 import { MessageService } from '../../../api/holdfast/v1/message_pb.js';
-import type { ReportedMessage, ServiceReport } from '../../../chat/context/types.js';
+import type { ServiceReport } from '../../../chat/context/types.js';
 import { admin, session } from '../../../rpc/auth/policies.js';
 import { decodeSeq } from '../../../rpc/codec/decode.js';
-import { encodeMember, encodeReports } from '../../../rpc/codec/encode-group.js';
-import { encodeMessage } from '../../../rpc/codec/encode.js';
 import { unary } from '../../../rpc/route.js';
 import type { Routes } from '../../../rpc/route.js';
-import { serviceRoles } from '../../../wire/service-names.js';
 import type { Administration } from '../admin/administration.js';
 import type { Moderation } from './moderation.js';
 import type { Reports } from './reports.js';
@@ -54,7 +47,7 @@ export const moderationRoutes: Routes<Services> = [
     { ...session, bots: 'manage' },
     async (call, request, caller) => {
       const { items, nextPageToken } = await call.chat.reports.list(caller, request);
-      return { reports: items.map(encodeReported), nextPageToken };
+      return { reports: items, nextPageToken };
     },
   ),
 
@@ -88,41 +81,14 @@ export const moderationRoutes: Routes<Services> = [
       const { administration, serviceReports } = call.chat;
       const role = actor.kind === 'operator' ? 'owner' : await administration.roleOf(actor.accountId);
       const decides = role === 'owner' || role === 'administrator';
-      return {
-        role: serviceRoles.valueOf(role),
-        openReports: decides ? await serviceReports.count() : 0,
-      };
+      return { role, openReports: decides ? await serviceReports.count() : 0 };
     },
   ),
 ];
 
-function encodeReported({
-  message,
-  reports,
-}: ReportedMessage): MessageInitShape<typeof ReportedMessageSchema> {
-  return {
-    message: encodeMessage(message),
-    reports: encodeReports(reports),
-  };
-}
-
-function encodeServiceReport({
-  seq,
-  sender,
-  createTime,
-  editTime,
-  groupTitle,
-  reports,
-  ...report
-}: ServiceReport): MessageInitShape<typeof ServiceReportSchema> {
+function encodeServiceReport(report: ServiceReport) {
   return {
     ...report,
-    seq: BigInt(seq),
-    sender: encodeMember(sender),
-    createTime: timestampFromMs(createTime),
-    ...(editTime !== undefined && { editTime: timestampFromMs(editTime) }),
-    kind: groupTitle === undefined ? ConversationKind.DIRECT : ConversationKind.GROUP,
-    groupTitle: groupTitle ?? '',
-    reports: encodeReports(reports),
+    kind: report.groupTitle === undefined ? ConversationKind.DIRECT : ConversationKind.GROUP,
   };
 }

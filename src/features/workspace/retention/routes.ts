@@ -1,4 +1,3 @@
-import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { AdminService } from '../../../api/holdfast/v1/admin_pb.js';
 import { admin } from '../../../rpc/auth/policies.js';
 import { unary } from '../../../rpc/route.js';
@@ -18,11 +17,7 @@ export const retentionRoutes: Routes<{ readonly holds: LegalHolds }> = [
 
   unary(method.listLegalHolds, 'read', admin, async (call, _, actor) => {
     const holds = await call.chat.holds.list(actor);
-    return {
-      holds: holds.map(({ kind, id, name, createTime }) => ({
-        ...{ id, name, isGroup: kind === 'group', createTime: timestampFromMs(createTime) },
-      })),
-    };
+    return { holds: holds.map((hold) => ({ ...hold, isGroup: hold.kind === 'group' })) };
   }),
 
   unary(method.setGroupRetention, 'change', admin, async (call, request, actor) => {

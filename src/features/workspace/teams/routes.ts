@@ -1,7 +1,5 @@
-import type { MessageInitShape } from '@bufbuild/protobuf';
 import { TeamChange as ApiChange, TeamService } from '../../../api/holdfast/v1/team_pb.js';
-import type { TeamSchema } from '../../../api/holdfast/v1/team_pb.js';
-import type { Team, TeamChange } from '../../../model/teams.js';
+import type { TeamChange } from '../../../model/teams.js';
 import { admin, session, sessionOrOperator } from '../../../rpc/auth/policies.js';
 import { unary } from '../../../rpc/route.js';
 import type { Routes } from '../../../rpc/route.js';
@@ -21,7 +19,7 @@ export const teamRoutes: Routes<{ readonly teams: TeamStore }> = [
     'change',
     { ...admin, priority: 'ordinary', onCallTokens: true },
     async (call, request, actor) => {
-      return { team: encodeTeam(await call.chat.teams.create(actor, request)) };
+      return { team: await call.chat.teams.create(actor, request) };
     },
   ),
 
@@ -30,7 +28,7 @@ export const teamRoutes: Routes<{ readonly teams: TeamStore }> = [
     'read',
     { ...sessionOrOperator, breakGlass: true, onCallTokens: true },
     async (call, request, reader) => {
-      return { teams: [...(await call.chat.teams.list(reader, request.memberId))] };
+      return { teams: await call.chat.teams.list(reader, request.memberId) };
     },
   ),
 
@@ -39,7 +37,7 @@ export const teamRoutes: Routes<{ readonly teams: TeamStore }> = [
     'read',
     { ...sessionOrOperator, breakGlass: true, onCallTokens: true },
     async (call, request, reader) => {
-      return { team: encodeTeam(await call.chat.teams.get(reader, request.name)) };
+      return { team: await call.chat.teams.get(reader, request.name) };
     },
   ),
 
@@ -49,7 +47,7 @@ export const teamRoutes: Routes<{ readonly teams: TeamStore }> = [
     { ...admin, priority: 'ordinary', onCallTokens: true },
     async (call, request, actor) => {
       const wanted = { ...request, change: changes.get(request.change) };
-      return { team: encodeTeam(await call.chat.teams.update(actor, wanted)) };
+      return { team: await call.chat.teams.update(actor, wanted) };
     },
   ),
 
@@ -63,7 +61,7 @@ export const teamRoutes: Routes<{ readonly teams: TeamStore }> = [
     'read',
     { ...session, breakGlass: true, operator: true },
     async (call, request, caller) => {
-      return { usernames: [...(await call.chat.teams.listAbsent(caller, request))] };
+      return { usernames: await call.chat.teams.listAbsent(caller, request) };
     },
   ),
 
@@ -75,11 +73,7 @@ export const teamRoutes: Routes<{ readonly teams: TeamStore }> = [
       const added = await call.chat.teams.addToGroup(caller, request, (count) =>
         call.limits.addition(caller, count),
       );
-      return { usernames: [...added] };
+      return { usernames: added };
     },
   ),
 ];
-
-function encodeTeam({ members, participants = [], ...team }: Team): MessageInitShape<typeof TeamSchema> {
-  return { ...team, members: [...members], participants: [...participants] };
-}

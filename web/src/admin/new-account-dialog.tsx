@@ -1,15 +1,11 @@
 import { useState } from 'react';
 import type { ServiceRole } from '../../../src/client/types.js';
 import { RadioGroup } from '../ui/controls/radio-group.js';
-import { Button } from '../ui/controls/button.js';
 import { t } from '../i18n/translate.js';
-import choice from '../ui/styles/choice.module.css';
-import { Dialog } from '../ui/layout/dialog.js';
-import { Notice } from '../ui/feedback/notice.js';
+import { FormDialog } from '../ui/layout/form-dialog.js';
 import { TextField } from '../ui/controls/text-field.js';
 import { forNames } from '../ui/input/typing.js';
 import { useAction } from '../ui/feedback/use-action.js';
-import styles from './fields.module.css';
 import { LinkDialog } from './link-dialog.js';
 import type { ShownLink } from './link-dialog.js';
 import { useAdmin } from './use-admin.js';
@@ -34,42 +30,36 @@ export function NewAccountDialog({ isOwner, onClose }: NewAccountDialogProps) {
   const roles: readonly ServiceRole[] = isOwner ? [...usual, 'administrator'] : usual;
   if (made) return <LinkDialog shown={made} onClose={onClose} />;
   return (
-    <Dialog title={t('admin.newAccount')} description={t('admin.newAccountText')} onClose={onClose}>
-      <form
-        className={styles.fields}
-        onSubmit={(event) => {
-          event.preventDefault();
-          void create();
-        }}
-      >
-        <TextField
-          label={t('common.username')}
-          {...forNames}
-          required
-          autoFocus
-          value={username}
-          onValue={setUsername}
-        />
-        <TextField
-          label={t('common.name')}
-          value={displayName}
-          onValue={setDisplayName}
-          hint={t('admin.nameHint')}
-        />
-        <RadioGroup
-          label={t('admin.role')}
-          value={role}
-          options={roles.map((one) => [one, t(`admin.roles.${one}`)])}
-          onValue={setRole}
-        />
-        {problem !== '' && <Notice look="bad">{problem}</Notice>}
-        <div className={choice.choice}>
-          <Button onClick={onClose}>{t('common.cancel')}</Button>
-          <Button look="main" type="submit" busy={busy} disabled={username.trim() === ''}>
-            {t('common.create')}
-          </Button>
-        </div>
-      </form>
-    </Dialog>
+    <FormDialog
+      title={t('admin.newAccount')}
+      description={t('admin.newAccountText')}
+      confirm={t('common.create')}
+      isReady={username.trim() !== ''}
+      busy={busy}
+      problem={problem}
+      onSubmit={() => void create()}
+      onClose={onClose}
+    >
+      <TextField
+        label={t('common.username')}
+        {...forNames}
+        required
+        autoFocus
+        value={username}
+        onValue={setUsername}
+      />
+      <TextField
+        label={t('common.name')}
+        value={displayName}
+        onValue={setDisplayName}
+        hint={t('admin.nameHint')}
+      />
+      <RadioGroup
+        label={t('admin.role')}
+        value={role}
+        options={roles.map((one) => [one, t(`admin.roles.${one}`)])}
+        onValue={setRole}
+      />
+    </FormDialog>
   );
 }

@@ -1,16 +1,12 @@
 import { useState } from 'react';
 import { hookEvents } from '../../../src/client/rpc/bot-client.js';
 import type { BotClient, BotReach, BotScope, HookEvent } from '../../../src/client/rpc/bot-client.js';
-import { Button } from '../ui/controls/button.js';
 import check from '../ui/styles/check.module.css';
-import choice from '../ui/styles/choice.module.css';
-import { Dialog } from '../ui/layout/dialog.js';
-import { Notice } from '../ui/feedback/notice.js';
+import { FormDialog } from '../ui/layout/form-dialog.js';
 import { TextField } from '../ui/controls/text-field.js';
 import { forNames } from '../ui/input/typing.js';
 import { useAction } from '../ui/feedback/use-action.js';
 import { t } from '../i18n/translate.js';
-import styles from './bots.module.css';
 import { ReachChoice } from './reach-choice.js';
 import { ScopeChoice } from './scope-choice.js';
 import { secretOf } from './secret-dialog.js';
@@ -51,63 +47,57 @@ export function AdditionDialog({ kind, username, calls, onAdded, onClose }: Addi
   const toggle = (event: HookEvent) =>
     setEvents(events.includes(event) ? events.filter((one) => one !== event) : [...events, event]);
   return (
-    <Dialog title={t(`bots.add.${kind}`)} description={username} onClose={onClose}>
-      <form
-        className={styles.fields}
-        onSubmit={(event) => {
-          event.preventDefault();
-          void run(async () => onAdded(await add()));
-        }}
-      >
-        {kind === 'token' && (
-          <TextField label={t('bots.label')} value={label} onValue={setLabel} maxLength={64} />
-        )}
-        {kind === 'token' && <ScopeChoice value={scope} onValue={setScope} />}
-        {kind === 'token' && <ReachChoice scope={scope} value={reach} onValue={setReach} />}
-        {kind === 'token' && <UrgentChoice scope={scope} value={urgent} onValue={setUrgent} />}
-        {kind === 'command' && (
-          <TextField
-            {...forNames}
-            required
-            label={t('bots.command')}
-            hint={t('bots.commandHint')}
-            placeholder="/deploy"
-            value={command}
-            onValue={setCommand}
-          />
-        )}
-        {kind !== 'token' && (
-          <TextField
-            required
-            type="url"
-            label={t('bots.url')}
-            placeholder="https://"
-            value={url}
-            onValue={setUrl}
-          />
-        )}
-        {kind === 'events' && (
-          <>
-            {hookEvents.map((event) => (
-              <label key={event} className={check.check}>
-                <input type="checkbox" checked={events.includes(event)} onChange={() => toggle(event)} />
-                {t(`bots.events.${event}`)}
-              </label>
-            ))}
-            <label className={check.check}>
-              <input type="checkbox" checked={withBots} onChange={() => setWithBots(!withBots)} />
-              {t('bots.withBots')}
+    <FormDialog
+      title={t(`bots.add.${kind}`)}
+      description={username}
+      confirm={t('bots.addIt')}
+      isReady={kind !== 'events' || events.length > 0}
+      busy={busy}
+      problem={problem}
+      onSubmit={() => void run(async () => onAdded(await add()))}
+      onClose={onClose}
+    >
+      {kind === 'token' && (
+        <TextField label={t('bots.label')} value={label} onValue={setLabel} maxLength={64} />
+      )}
+      {kind === 'token' && <ScopeChoice value={scope} onValue={setScope} />}
+      {kind === 'token' && <ReachChoice scope={scope} value={reach} onValue={setReach} />}
+      {kind === 'token' && <UrgentChoice scope={scope} value={urgent} onValue={setUrgent} />}
+      {kind === 'command' && (
+        <TextField
+          {...forNames}
+          required
+          label={t('bots.command')}
+          hint={t('bots.commandHint')}
+          placeholder="/deploy"
+          value={command}
+          onValue={setCommand}
+        />
+      )}
+      {kind !== 'token' && (
+        <TextField
+          required
+          type="url"
+          label={t('bots.url')}
+          placeholder="https://"
+          value={url}
+          onValue={setUrl}
+        />
+      )}
+      {kind === 'events' && (
+        <>
+          {hookEvents.map((event) => (
+            <label key={event} className={check.check}>
+              <input type="checkbox" checked={events.includes(event)} onChange={() => toggle(event)} />
+              {t(`bots.events.${event}`)}
             </label>
-          </>
-        )}
-        {problem !== '' && <Notice look="bad">{problem}</Notice>}
-        <div className={choice.choice}>
-          <Button onClick={onClose}>{t('bots.cancel')}</Button>
-          <Button type="submit" look="main" busy={busy} disabled={kind === 'events' && events.length === 0}>
-            {t('bots.addIt')}
-          </Button>
-        </div>
-      </form>
-    </Dialog>
+          ))}
+          <label className={check.check}>
+            <input type="checkbox" checked={withBots} onChange={() => setWithBots(!withBots)} />
+            {t('bots.withBots')}
+          </label>
+        </>
+      )}
+    </FormDialog>
   );
 }

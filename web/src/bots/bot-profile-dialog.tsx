@@ -3,15 +3,12 @@ import type { Bot, BotClient } from '../../../src/client/rpc/bot-client.js';
 import { t } from '../i18n/translate.js';
 import { usePeople } from '../session/session-context.js';
 import check from '../ui/styles/check.module.css';
-import choice from '../ui/styles/choice.module.css';
 import details from '../ui/styles/details.module.css';
-import styles from './bots.module.css';
 import { resizePicture } from '../files/pictures/resize-picture.js';
 import { Button } from '../ui/controls/button.js';
 import { TextField } from '../ui/controls/text-field.js';
-import { Notice } from '../ui/feedback/notice.js';
 import { useAction } from '../ui/feedback/use-action.js';
-import { Dialog } from '../ui/layout/dialog.js';
+import { FormDialog } from '../ui/layout/form-dialog.js';
 
 type BotProfileDialogProps = { readonly bot: Bot; readonly calls: BotClient; readonly onClose: () => void };
 
@@ -32,42 +29,35 @@ export function BotProfileDialog({ bot, calls, onClose }: BotProfileDialogProps)
     onClose();
   };
   return (
-    <Dialog title={t('bots.profile')} description={bot.username} onClose={onClose}>
-      <form
-        className={styles.fields}
-        onSubmit={(event) => {
-          event.preventDefault();
-          void run(save);
-        }}
-      >
-        <TextField label={t('common.name')} value={displayName} onValue={setDisplayName} />
-        <input
-          ref={input}
-          hidden
-          type="file"
-          accept="image/*"
-          onChange={(event) => setFile(event.currentTarget.files?.[0])}
-        />
-        <Button disabled={removes} onClick={() => input.current?.click()}>
-          {t('files.changePicture')}
-        </Button>
-        {file && !removes && <p className={details.note}>{file.name}</p>}
-        <label className={check.check}>
-          <input type="checkbox" checked={removes} onChange={() => setRemoves(!removes)} />
-          {t('files.removePicture')}
-        </label>
-        <label className={check.check}>
-          <input type="checkbox" checked={available} onChange={() => setAvailable(!available)} />
-          {t('bots.available')}
-        </label>
-        {problem !== '' && <Notice look="bad">{problem}</Notice>}
-        <div className={choice.choice}>
-          <Button onClick={onClose}>{t('bots.cancel')}</Button>
-          <Button type="submit" look="main" busy={busy}>
-            {t('common.save')}
-          </Button>
-        </div>
-      </form>
-    </Dialog>
+    <FormDialog
+      title={t('bots.profile')}
+      description={bot.username}
+      confirm={t('common.save')}
+      busy={busy}
+      problem={problem}
+      onSubmit={() => void run(save)}
+      onClose={onClose}
+    >
+      <TextField label={t('common.name')} value={displayName} onValue={setDisplayName} />
+      <input
+        ref={input}
+        hidden
+        type="file"
+        accept="image/*"
+        onChange={(event) => setFile(event.currentTarget.files?.[0])}
+      />
+      <Button disabled={removes} onClick={() => input.current?.click()}>
+        {t('files.changePicture')}
+      </Button>
+      {file && !removes && <p className={details.note}>{file.name}</p>}
+      <label className={check.check}>
+        <input type="checkbox" checked={removes} onChange={() => setRemoves(!removes)} />
+        {t('files.removePicture')}
+      </label>
+      <label className={check.check}>
+        <input type="checkbox" checked={available} onChange={() => setAvailable(!available)} />
+        {t('bots.available')}
+      </label>
+    </FormDialog>
   );
 }

@@ -1,9 +1,4 @@
-import { Button } from '../ui/controls/button.js';
-import choice from '../ui/styles/choice.module.css';
-import { Dialog } from '../ui/layout/dialog.js';
-import { Notice } from '../ui/feedback/notice.js';
-import { useAction } from '../ui/feedback/use-action.js';
-import { t } from '../i18n/translate.js';
+import { ConfirmDialog } from '../ui/layout/confirm-dialog.js';
 
 export type Ending = {
   readonly question: string;
@@ -21,19 +16,5 @@ export function RevokeDialog({
   end,
   onClose,
 }: Ending & { readonly onClose: () => void }) {
-  const { busy, problem, run } = useAction();
-  const confirm = async () => {
-    if (await run(end)) onClose();
-  };
-  return (
-    <Dialog title={question} description={text} onClose={onClose}>
-      {problem !== '' && <Notice look="bad">{problem}</Notice>}
-      <div className={choice.choice}>
-        <Button onClick={onClose}>{t('bots.cancel')}</Button>
-        <Button look="danger" busy={busy} onClick={() => void confirm()}>
-          {label}
-        </Button>
-      </div>
-    </Dialog>
-  );
+  return <ConfirmDialog title={question} text={text} confirm={label} change={end} onClose={onClose} />;
 }

@@ -1,5 +1,4 @@
 import { useState } from 'react';
-import type { SubmitEvent } from 'react';
 import type { ContactMethod, Contacts } from '../../../src/client/rpc/contact-client.js';
 import { t } from '../i18n/translate.js';
 import { Button } from '../ui/controls/button.js';
@@ -7,6 +6,7 @@ import { announce } from '../ui/feedback/announcer.js';
 import { Notice } from '../ui/feedback/notice.js';
 import { useAction } from '../ui/feedback/use-action.js';
 import { Dialog } from '../ui/layout/dialog.js';
+import { FormDialog } from '../ui/layout/form-dialog.js';
 import form from '../ui/styles/form.module.css';
 import { methodName, reachText } from './contact-text.js';
 import { DelayChoice } from './delay-choice.js';
@@ -23,26 +23,21 @@ type MethodDialogProps = {
 export function DelayDialog({ method, change, onClose }: MethodDialogProps) {
   const [delaySeconds, setDelay] = useState(method.delaySeconds);
   const { busy, problem, run } = useAction();
-  const submit = (event: SubmitEvent) => {
-    event.preventDefault();
-    void run(async () => {
-      await change(async (calls) => calls.update({ delays: [{ id: method.id, delaySeconds }] }));
-      onClose();
-    });
+  const save = async () => {
+    await change(async (calls) => calls.update({ delays: [{ id: method.id, delaySeconds }] }));
+    onClose();
   };
   return (
-    <Dialog title={methodName(method)} onClose={onClose}>
-      <form className={form.form} onSubmit={submit}>
-        <DelayChoice value={delaySeconds} onValue={setDelay} />
-        {problem !== '' && <Notice look="bad">{problem}</Notice>}
-        <div className={form.actions}>
-          <Button onClick={onClose}>{t('common.cancel')}</Button>
-          <Button type="submit" look="main" busy={busy}>
-            {t('common.save')}
-          </Button>
-        </div>
-      </form>
-    </Dialog>
+    <FormDialog
+      title={methodName(method)}
+      confirm={t('common.save')}
+      busy={busy}
+      problem={problem}
+      onSubmit={() => void run(save)}
+      onClose={onClose}
+    >
+      <DelayChoice value={delaySeconds} onValue={setDelay} />
+    </FormDialog>
   );
 }
 

@@ -28,7 +28,7 @@ import { useLoaded } from '../ui/feedback/use-loaded.js';
 import { hasKeys } from '../ui/input/focus.js';
 import { Dialog } from '../ui/layout/dialog.js';
 import { isolated } from '../ui/text/bidi-isolate.js';
-import { FormDialog } from './form-dialog.js';
+import { ActionDialog } from './action-dialog.js';
 import { alertTitle, severityText } from './incident-text.js';
 import { closeIncidentDialog } from './open-dialog.js';
 import type { DeclareRequest } from './open-dialog.js';
@@ -111,7 +111,7 @@ function AlreadyDeclared({ incident }: { readonly incident: Incident }): ReactNo
     show(incident);
   };
   return (
-    <FormDialog
+    <ActionDialog
       title={t('incidents.alreadyDeclared')}
       description={t('incidents.belongsTo', { title: isolated(incident.title) })}
       confirm={t(incident.joined ? 'incidents.open' : 'incidents.join')}
@@ -176,7 +176,7 @@ function DeclareForm({ request, context: { unresolved, paged } }: DeclareFormPro
     (one) => one !== 'encrypted' || action.isAllowed || source === 'encrypted',
   );
   return (
-    <FormDialog
+    <ActionDialog
       title={t('incidents.declare')}
       confirm={t(target ? 'incidents.attach' : 'incidents.declare')}
       isReady={target !== undefined || title.trim() !== ''}
@@ -227,7 +227,7 @@ function DeclareForm({ request, context: { unresolved, paged } }: DeclareFormPro
           )}
         </>
       )}
-    </FormDialog>
+    </ActionDialog>
   );
 }
 

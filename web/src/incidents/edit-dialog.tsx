@@ -9,7 +9,7 @@ import { PersonField } from '../people/person-field.js';
 import { useSession } from '../session/session-context.js';
 import { RadioGroup } from '../ui/controls/radio-group.js';
 import { SelectField } from '../ui/controls/select-field.js';
-import { FormDialog } from './form-dialog.js';
+import { ActionDialog } from './action-dialog.js';
 import { minutesText, severityText } from './incident-text.js';
 import { closeIncidentDialog } from './open-dialog.js';
 import { useRequestId } from './use-request-id.js';
@@ -42,7 +42,7 @@ export function EditDialog({ incident, reload }: EditDialogProps): ReactNode {
   };
   const offered = [...new Set([...intervals, before.updateIntervalSeconds])].sort((a, b) => a - b);
   return (
-    <FormDialog
+    <ActionDialog
       title={t('incidents.actions.edit')}
       confirm={t('common.save')}
       isReady={Object.keys(change).length > 0 && change.lead !== ''}
@@ -67,6 +67,6 @@ export function EditDialog({ incident, reload }: EditDialogProps): ReactNode {
         options={offered.map((one) => [String(one), one === 0 ? t('incidents.never') : minutesText(one)])}
         onValue={(value) => setInterval(Number(value))}
       />
-    </FormDialog>
+    </ActionDialog>
   );
 }

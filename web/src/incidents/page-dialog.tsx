@@ -7,7 +7,7 @@ import { PeopleField } from '../people/people-field.js';
 import { useSession } from '../session/session-context.js';
 import { TextField } from '../ui/controls/text-field.js';
 import styles from './dialogs.module.css';
-import { FormDialog } from './form-dialog.js';
+import { ActionDialog } from './action-dialog.js';
 import { closeIncidentDialog } from './open-dialog.js';
 import { Responders } from './responders.js';
 import type { IncidentState } from './use-incident.js';
@@ -28,7 +28,7 @@ export function PageDialog({ incident: { conversationId }, entries }: IncidentSt
     closeIncidentDialog();
   };
   return (
-    <FormDialog
+    <ActionDialog
       title={t('incidents.actions.page')}
       confirm={t('incidents.sendPage')}
       isReady={names.length > 0}
@@ -49,6 +49,6 @@ export function PageDialog({ incident: { conversationId }, entries }: IncidentSt
           <Responders pages={pages} />
         </div>
       )}
-    </FormDialog>
+    </ActionDialog>
   );
 }

@@ -15,7 +15,7 @@ import { TextArea } from '../ui/controls/text-area.js';
 import { Notice } from '../ui/feedback/notice.js';
 import { hasKeys } from '../ui/input/focus.js';
 import form from '../ui/styles/form.module.css';
-import { FormDialog } from './form-dialog.js';
+import { ActionDialog } from './action-dialog.js';
 import { alertTitle, statusText } from './incident-text.js';
 import { closeIncidentDialog, openIncidentDialog } from './open-dialog.js';
 import { unfinishedName, unfinishedUpdate } from './unfinished-update.js';
@@ -81,7 +81,7 @@ export function UpdateDialog({ kind, incident, entries, reload }: UpdateDialogPr
     else closeIncidentDialog();
   };
   return (
-    <FormDialog
+    <ActionDialog
       title={t(`incidents.actions.${kind}`)}
       confirm={t(announces && needsText ? 'incidents.postAndAnnounce' : `incidents.actions.${kind}`)}
       isReady={(hasText || !needsText) && (isPublic || !announces || announced.trim() !== '')}
@@ -125,7 +125,7 @@ export function UpdateDialog({ kind, incident, entries, reload }: UpdateDialogPr
           onValue={setAnnounced}
         />
       )}
-    </FormDialog>
+    </ActionDialog>
   );
 }
 

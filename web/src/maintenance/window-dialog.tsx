@@ -1,20 +1,17 @@
 import { useCallback, useState } from 'react';
-import type { SubmitEvent } from 'react';
 import { windowLimits } from '../../../src/client/rpc/monitor-client.js';
 import type { AlertSource, AlertSources, MonitorClient } from '../../../src/client/rpc/monitor-client.js';
 import { serverClock } from '../../../src/client/transport/server-clock.js';
 import { fieldValue } from '../../../src/platform/time/device-clock.js';
 import { hour } from '../../../src/platform/time/durations.js';
 import { t } from '../i18n/translate.js';
-import { Button } from '../ui/controls/button.js';
 import { RadioGroup } from '../ui/controls/radio-group.js';
 import { SelectField } from '../ui/controls/select-field.js';
 import { TextField } from '../ui/controls/text-field.js';
 import { Notice } from '../ui/feedback/notice.js';
 import { showToast } from '../ui/feedback/toast.js';
 import { useAction } from '../ui/feedback/use-action.js';
-import { Dialog } from '../ui/layout/dialog.js';
-import form from '../ui/styles/form.module.css';
+import { FormDialog } from '../ui/layout/form-dialog.js';
 import { ChannelField, useChannels } from './channel-field.js';
 import styles from './maintenance.module.css';
 import { spanText } from './time-text.js';
@@ -58,103 +55,98 @@ export function WindowDialog({ onStarted, onClose, ...draft }: WindowDialogProps
     [wholeChannel, ...(listed.value?.sources ?? []), source].map((one) => [one.id, one]),
   );
 
-  const submit = async (event: SubmitEvent) => {
-    event.preventDefault();
-    await run(async () => {
-      const started = await client.startWindow({
-        conversationId,
-        source,
-        reason: reason.trim(),
-        startTime: start === undefined ? undefined : times.startTime,
-        ...(typeof end === 'number' ? { durationSeconds: end } : { endTime: times.endTime }),
-      });
-      showToast({ text: windowText({ ...started, source: named(source) }, serverClock.time()) });
-      onStarted();
-      onClose();
+  const submit = async () => {
+    const started = await client.startWindow({
+      conversationId,
+      source,
+      reason: reason.trim(),
+      startTime: start === undefined ? undefined : times.startTime,
+      ...(typeof end === 'number' ? { durationSeconds: end } : { endTime: times.endTime }),
     });
+    showToast({ text: windowText({ ...started, source: named(source) }, serverClock.time()) });
+    onStarted();
+    onClose();
   };
 
   return (
-    <Dialog title={t('maintenance.title')} onClose={onClose}>
-      <form className={form.form} onSubmit={(event) => void submit(event)} noValidate>
-        <div className={styles.pair}>
-          <ChannelField
-            channels={channels}
-            value={conversationId}
-            onValue={(id) => {
-              setConversationId(id);
-              setSource(wholeChannel);
-            }}
-          />
-          <SelectField
-            label={t('maintenance.source')}
-            value={source.id}
-            options={[...sources.values()].map((one) => [one.id, sourceText(named(one))])}
-            onValue={(id) => setSource(sources.get(id) ?? source)}
-            disabled={conversationId === ''}
-          />
-        </div>
-        {(refusal ?? listed.problem) !== '' && <Notice look="warn">{refusal ?? listed.problem}</Notice>}
-        <RadioGroup
-          label={t('maintenance.start')}
-          value={start === undefined ? 'now' : 'later'}
-          options={[
-            ['now', t('maintenance.now')],
-            ['later', t('maintenance.later')],
-          ]}
-          onValue={(when) => setStart(when === 'now' ? undefined : fieldValue(Math.ceil(now / hour) * hour))}
+    <FormDialog
+      title={t('maintenance.title')}
+      confirm={t(start === undefined ? 'maintenance.startNow' : 'maintenance.schedule')}
+      isReady={isReady}
+      busy={busy}
+      problem={problem}
+      noValidate
+      onSubmit={() => void run(submit)}
+      onClose={onClose}
+    >
+      <div className={styles.pair}>
+        <ChannelField
+          channels={channels}
+          value={conversationId}
+          onValue={(id) => {
+            setConversationId(id);
+            setSource(wholeChannel);
+          }}
         />
-        {start !== undefined && (
-          <TextField
-            label={t('maintenance.startTime')}
-            type="datetime-local"
-            value={start}
-            onValue={setStart}
-            problem={times.problem === 'start' ? t('maintenance.badStart') : undefined}
-          />
-        )}
-        <RadioGroup
-          label={t('maintenance.duration')}
-          value={typeof end === 'number' ? String(end) : 'custom'}
-          options={[
-            ...presetSeconds.map((seconds) => [String(seconds), spanText(seconds, 'short')] as const),
-            ['custom', t('maintenance.custom')],
-          ]}
-          onValue={(one) => setEnd(one === 'custom' ? fieldValue(times.endTime || now + hour) : Number(one))}
+        <SelectField
+          label={t('maintenance.source')}
+          value={source.id}
+          options={[...sources.values()].map((one) => [one.id, sourceText(named(one))])}
+          onValue={(id) => setSource(sources.get(id) ?? source)}
+          disabled={conversationId === ''}
         />
-        {typeof end === 'string' && (
-          <TextField
-            label={t('maintenance.endTime')}
-            type="datetime-local"
-            value={end}
-            onValue={setEnd}
-            problem={times.problem === 'end' ? t('maintenance.badEnd') : undefined}
-          />
-        )}
+      </div>
+      {(refusal ?? listed.problem) !== '' && <Notice look="warn">{refusal ?? listed.problem}</Notice>}
+      <RadioGroup
+        label={t('maintenance.start')}
+        value={start === undefined ? 'now' : 'later'}
+        options={[
+          ['now', t('maintenance.now')],
+          ['later', t('maintenance.later')],
+        ]}
+        onValue={(when) => setStart(when === 'now' ? undefined : fieldValue(Math.ceil(now / hour) * hour))}
+      />
+      {start !== undefined && (
         <TextField
-          label={t('maintenance.reason')}
-          maxLength={windowLimits.maxReason}
-          dir="auto"
-          value={reason}
-          onValue={setReason}
+          label={t('maintenance.startTime')}
+          type="datetime-local"
+          value={start}
+          onValue={setStart}
+          problem={times.problem === 'start' ? t('maintenance.badStart') : undefined}
         />
-        <p className={styles.summary}>
-          {isReady && (
-            <strong>
-              {windowText({ ...times, source: named(source), active: start === undefined }, now)}
-            </strong>
-          )}
-          {t('maintenance.effect')}
-        </p>
-        {problem !== '' && <Notice look="bad">{problem}</Notice>}
-        <div className={form.actions}>
-          <Button onClick={onClose}>{t('common.cancel')}</Button>
-          <Button type="submit" look="main" busy={busy} disabled={!isReady}>
-            {t(start === undefined ? 'maintenance.startNow' : 'maintenance.schedule')}
-          </Button>
-        </div>
-      </form>
-    </Dialog>
+      )}
+      <RadioGroup
+        label={t('maintenance.duration')}
+        value={typeof end === 'number' ? String(end) : 'custom'}
+        options={[
+          ...presetSeconds.map((seconds) => [String(seconds), spanText(seconds, 'short')] as const),
+          ['custom', t('maintenance.custom')],
+        ]}
+        onValue={(one) => setEnd(one === 'custom' ? fieldValue(times.endTime || now + hour) : Number(one))}
+      />
+      {typeof end === 'string' && (
+        <TextField
+          label={t('maintenance.endTime')}
+          type="datetime-local"
+          value={end}
+          onValue={setEnd}
+          problem={times.problem === 'end' ? t('maintenance.badEnd') : undefined}
+        />
+      )}
+      <TextField
+        label={t('maintenance.reason')}
+        maxLength={windowLimits.maxReason}
+        dir="auto"
+        value={reason}
+        onValue={setReason}
+      />
+      <p className={styles.summary}>
+        {isReady && (
+          <strong>{windowText({ ...times, source: named(source), active: start === undefined }, now)}</strong>
+        )}
+        {t('maintenance.effect')}
+      </p>
+    </FormDialog>
   );
 }
 

@@ -12,12 +12,11 @@ import { showToast } from '../../ui/feedback/toast.js';
 import { useAction } from '../../ui/feedback/use-action.js';
 import { CheckIcon, MoreIcon, SearchIcon } from '../../ui/icons/icons.js';
 import { forNames } from '../../ui/input/typing.js';
-import { Dialog } from '../../ui/layout/dialog.js';
+import { FormDialog } from '../../ui/layout/form-dialog.js';
 import { EmptyState } from '../../ui/layout/empty-state.js';
 import { StatusRow, StatusRows } from '../../ui/layout/status-row.js';
 import type { StatusTone } from '../../ui/layout/status-row.js';
 import { MenuButton } from '../../ui/menus/menu-button.js';
-import choice from '../../ui/styles/choice.module.css';
 import { dateAndTime } from '../../ui/time/long-times.js';
 import { useConfirmation } from '../../ui/layout/use-confirmation.js';
 import styles from './invitations.module.css';
@@ -199,38 +198,27 @@ function AddressDialog({ person, canSend, onSend, onClose }: AddressDialogProps)
     else setRefusal(found);
   };
   return (
-    <Dialog
+    <FormDialog
       title={t('invite.addressOf', { name: person.name || person.username })}
       description={t('invite.addressWarning', { username: person.username })}
+      confirm={canSend ? t('invite.send', { count: 1 }) : t('common.save')}
+      busy={busy}
+      noValidate
+      onSubmit={() => void run(submit)}
       onClose={onClose}
     >
-      <form
-        className={styles.fields}
-        noValidate
-        onSubmit={(event) => {
-          event.preventDefault();
-          void run(submit);
+      <TextField
+        label={t('invite.address')}
+        inputMode="email"
+        {...forNames}
+        autoFocus
+        value={typed}
+        onValue={(value) => {
+          setTyped(value);
+          setRefusal('');
         }}
-      >
-        <TextField
-          label={t('invite.address')}
-          inputMode="email"
-          {...forNames}
-          autoFocus
-          value={typed}
-          onValue={(value) => {
-            setTyped(value);
-            setRefusal('');
-          }}
-          problem={problem || refusal || undefined}
-        />
-        <div className={choice.choice}>
-          <Button onClick={onClose}>{t('common.cancel')}</Button>
-          <Button type="submit" look="main" busy={busy}>
-            {canSend ? t('invite.send', { count: 1 }) : t('common.save')}
-          </Button>
-        </div>
-      </form>
-    </Dialog>
+        problem={problem || refusal || undefined}
+      />
+    </FormDialog>
   );
 }

@@ -5,15 +5,11 @@ import type { Message } from '../../../../src/client/types.js';
 import { isEncrypted } from '../../../../src/model/content/encryption.js';
 import { usePeople, useSession } from '../../session/session-context.js';
 import { announce } from '../../ui/feedback/announcer.js';
-import { Button } from '../../ui/controls/button.js';
 import { t } from '../../i18n/translate.js';
 import check from '../../ui/styles/check.module.css';
-import choice from '../../ui/styles/choice.module.css';
-import { Dialog } from '../../ui/layout/dialog.js';
-import { Notice } from '../../ui/feedback/notice.js';
+import { FormDialog } from '../../ui/layout/form-dialog.js';
 import { TextField } from '../../ui/controls/text-field.js';
 import { useAction } from '../../ui/feedback/use-action.js';
-import styles from '../../ui/styles/message-dialogs.module.css';
 
 type ReportDialogProps = { readonly message: Message; readonly onClose: () => void };
 
@@ -36,42 +32,31 @@ export function ReportDialog({ message, onClose }: ReportDialogProps) {
     onClose();
   };
   return (
-    <Dialog
+    <FormDialog
       title={t('messages.reportThis')}
       description={isEncrypted(conversationId) ? t('encrypted.report') : t('messages.reportText')}
+      confirm={t('messages.report')}
+      busy={busy}
+      problem={problem}
+      onSubmit={() => void report()}
       onClose={onClose}
     >
-      <form
-        className={styles.form}
-        onSubmit={(event) => {
-          event.preventDefault();
-          void report();
-        }}
-      >
-        {!isEncrypted(conversationId) && (
-          <TextField
-            label={t('messages.whatIsWrong')}
-            placeholder={t('messages.optional')}
-            autoComplete="off"
-            maxLength={maxReason}
-            value={reason}
-            onValue={setReason}
-          />
-        )}
-        {!senderDeleted && !model.blocked.has(senderId) && (
-          <label className={check.check}>
-            <input type="checkbox" checked={blocks} onChange={() => setBlocks(!blocks)} />
-            {t('messages.alsoBlock', { name })}
-          </label>
-        )}
-        {problem !== '' && <Notice look="bad">{problem}</Notice>}
-        <div className={choice.choice}>
-          <Button onClick={onClose}>{t('common.cancel')}</Button>
-          <Button type="submit" look="main" busy={busy}>
-            {t('messages.report')}
-          </Button>
-        </div>
-      </form>
-    </Dialog>
+      {!isEncrypted(conversationId) && (
+        <TextField
+          label={t('messages.whatIsWrong')}
+          placeholder={t('messages.optional')}
+          autoComplete="off"
+          maxLength={maxReason}
+          value={reason}
+          onValue={setReason}
+        />
+      )}
+      {!senderDeleted && !model.blocked.has(senderId) && (
+        <label className={check.check}>
+          <input type="checkbox" checked={blocks} onChange={() => setBlocks(!blocks)} />
+          {t('messages.alsoBlock', { name })}
+        </label>
+      )}
+    </FormDialog>
   );
 }

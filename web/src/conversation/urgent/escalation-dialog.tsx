@@ -8,14 +8,13 @@ import type {
 } from '../../../../src/client/rpc/urgent-client.js';
 import { t } from '../../i18n/translate.js';
 import { useSession } from '../../session/session-context.js';
-import { Button } from '../../ui/controls/button.js';
 import { RadioGroup } from '../../ui/controls/radio-group.js';
 import { SelectField } from '../../ui/controls/select-field.js';
 import { Notice } from '../../ui/feedback/notice.js';
 import { useAction } from '../../ui/feedback/use-action.js';
 import { useLoaded } from '../../ui/feedback/use-loaded.js';
 import { Dialog } from '../../ui/layout/dialog.js';
-import form from '../../ui/styles/form.module.css';
+import { DialogForm } from '../../ui/layout/form-dialog.js';
 import { isolated } from '../../ui/text/bidi-isolate.js';
 import styles from './escalation-dialog.module.css';
 import { RulesFields } from './rules-fields.js';
@@ -85,12 +84,12 @@ function PolicyForm({ groupId, mayEdit, isOwner, policy, choices, addedTeam, onC
     onClose();
   };
   return (
-    <form
-      className={form.form}
-      onSubmit={(event) => {
-        event.preventDefault();
-        void run(save);
-      }}
+    <DialogForm
+      confirm={t('common.save')}
+      busy={busy}
+      problem={problem || reach.problem}
+      onSubmit={mayEdit ? () => void run(save) : undefined}
+      onCancel={onClose}
     >
       <fieldset className={styles.fields} disabled={!mayEdit}>
         <RadioGroup<UrgentSenders>
@@ -120,15 +119,6 @@ function PolicyForm({ groupId, mayEdit, isOwner, policy, choices, addedTeam, onC
       {shared !== '' && !policy.shared && policy.steps.length > 0 && (
         <Notice look="warn">{t('policies.replacesOwn')}</Notice>
       )}
-      {(problem || reach.problem) !== '' && <Notice look="bad">{problem || reach.problem}</Notice>}
-      {mayEdit && (
-        <div className={form.actions}>
-          <Button onClick={onClose}>{t('common.cancel')}</Button>
-          <Button type="submit" look="main" busy={busy}>
-            {t('common.save')}
-          </Button>
-        </div>
-      )}
-    </form>
+    </DialogForm>
   );
 }

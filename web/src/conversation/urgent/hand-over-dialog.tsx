@@ -13,17 +13,14 @@ import type { Named } from '../../people/name-search.js';
 import { useNameSearch } from '../../people/use-name-search.js';
 import { useTeamClient, useTeams } from '../../people/use-teams.js';
 import { usePeople, useSession } from '../../session/session-context.js';
-import { Button } from '../../ui/controls/button.js';
 import { TextField } from '../../ui/controls/text-field.js';
-import { Notice } from '../../ui/feedback/notice.js';
 import { showToast } from '../../ui/feedback/toast.js';
 import { useAction } from '../../ui/feedback/use-action.js';
 import { useLoaded } from '../../ui/feedback/use-loaded.js';
 import { CheckIcon } from '../../ui/icons/icons.js';
 import { hasKeys } from '../../ui/input/focus.js';
 import { forNames } from '../../ui/input/typing.js';
-import { Dialog } from '../../ui/layout/dialog.js';
-import form from '../../ui/styles/form.module.css';
+import { FormDialog } from '../../ui/layout/form-dialog.js';
 import { isolated } from '../../ui/text/bidi-isolate.js';
 import { fewNames } from './few-names.js';
 import styles from './hand-over-dialog.module.css';
@@ -71,47 +68,43 @@ export function HandOverDialog({ message, onClose }: HandOverDialogProps) {
     onClose();
   };
   return (
-    <Dialog title={t('urgent.handOverTitle')} description={t('urgent.handOverText')} onClose={onClose}>
-      <form
-        className={form.form}
-        onSubmit={(event) => {
-          event.preventDefault();
-          if (chosen !== undefined) void run(async () => handOver(chosen));
-        }}
-      >
-        <TextField
-          {...forNames}
-          type="search"
-          label={t('urgent.handOverTo')}
-          placeholder={t('finding.typeName')}
-          autoFocus={hasKeys()}
-          value={text}
-          onValue={setText}
-        />
-        <div className={styles.options} role="radiogroup" aria-label={t('finding.toChoose')}>
-          {teams.map((team) => option(`@${team.name}`, <TeamView team={team} />))}
-          {people.map((name) =>
-            option(
-              name,
-              <>
-                <Avatar name={nameOf(name)} of={name} size="tiny" />
-                <FullName username={name} className={styles.name} />
-              </>,
-            ),
-          )}
-          {names.length === 0 && (
-            <p className={styles.none}>{t(search.answered ? 'finding.nobodyFound' : 'common.loading')}</p>
-          )}
-        </div>
-        {(problem || search.problem) !== '' && <Notice look="bad">{problem || search.problem}</Notice>}
-        <div className={form.actions}>
-          <Button onClick={onClose}>{t('common.cancel')}</Button>
-          <Button type="submit" look="main" busy={busy} disabled={chosen === undefined}>
-            {t('urgent.handOverTitle')}
-          </Button>
-        </div>
-      </form>
-    </Dialog>
+    <FormDialog
+      title={t('urgent.handOverTitle')}
+      description={t('urgent.handOverText')}
+      confirm={t('urgent.handOverTitle')}
+      isReady={chosen !== undefined}
+      busy={busy}
+      problem={problem || search.problem}
+      onSubmit={() => {
+        if (chosen !== undefined) void run(async () => handOver(chosen));
+      }}
+      onClose={onClose}
+    >
+      <TextField
+        {...forNames}
+        type="search"
+        label={t('urgent.handOverTo')}
+        placeholder={t('finding.typeName')}
+        autoFocus={hasKeys()}
+        value={text}
+        onValue={setText}
+      />
+      <div className={styles.options} role="radiogroup" aria-label={t('finding.toChoose')}>
+        {teams.map((team) => option(`@${team.name}`, <TeamView team={team} />))}
+        {people.map((name) =>
+          option(
+            name,
+            <>
+              <Avatar name={nameOf(name)} of={name} size="tiny" />
+              <FullName username={name} className={styles.name} />
+            </>,
+          ),
+        )}
+        {names.length === 0 && (
+          <p className={styles.none}>{t(search.answered ? 'finding.nobodyFound' : 'common.loading')}</p>
+        )}
+      </div>
+    </FormDialog>
   );
 }
 

@@ -8,13 +8,10 @@ import type { RulesDraft } from '../../conversation/urgent/step-draft.js';
 import { t } from '../../i18n/translate.js';
 import { PeopleField } from '../../people/people-field.js';
 import { useSession } from '../../session/session-context.js';
-import { Button } from '../../ui/controls/button.js';
 import { TextField } from '../../ui/controls/text-field.js';
-import { Notice } from '../../ui/feedback/notice.js';
 import { useAction } from '../../ui/feedback/use-action.js';
 import { forNames } from '../../ui/input/typing.js';
-import { Dialog } from '../../ui/layout/dialog.js';
-import form from '../../ui/styles/form.module.css';
+import { FormDialog } from '../../ui/layout/form-dialog.js';
 
 type SharedPolicyDialogProps = {
   /** Undefined creates one. */
@@ -38,47 +35,34 @@ export function SharedPolicyDialog({ policy, onClose }: SharedPolicyDialogProps)
     onClose();
   };
   return (
-    <Dialog
+    <FormDialog
       title={policy?.name ?? t('policies.new')}
       description={t('policies.explanation')}
+      confirm={t(policy ? 'common.save' : 'common.create')}
+      busy={busy}
+      problem={problem}
+      onSubmit={mayEdit ? () => void run(save) : undefined}
       onClose={onClose}
     >
-      <form
-        className={form.form}
-        onSubmit={(event) => {
-          event.preventDefault();
-          void run(save);
-        }}
-      >
-        <fieldset className={styles.fields} disabled={!mayEdit}>
-          {!policy && (
-            <TextField
-              {...forNames}
-              label={t('common.name')}
-              hint={t('policies.nameHint')}
-              required
-              value={name}
-              onValue={setName}
-            />
-          )}
-          <PeopleField
-            label={t('policies.owners')}
-            hint={t('policies.ownersHint')}
-            defaultValue={owners}
-            onValue={setOwners}
+      <fieldset className={styles.fields} disabled={!mayEdit}>
+        {!policy && (
+          <TextField
+            {...forNames}
+            label={t('common.name')}
+            hint={t('policies.nameHint')}
+            required
+            value={name}
+            onValue={setName}
           />
-        </fieldset>
-        <RulesFields draft={draft} mayEdit={mayEdit} onDraft={setDraft} />
-        {problem !== '' && <Notice look="bad">{problem}</Notice>}
-        {mayEdit && (
-          <div className={form.actions}>
-            <Button onClick={onClose}>{t('common.cancel')}</Button>
-            <Button type="submit" look="main" busy={busy}>
-              {t(policy ? 'common.save' : 'common.create')}
-            </Button>
-          </div>
         )}
-      </form>
-    </Dialog>
+        <PeopleField
+          label={t('policies.owners')}
+          hint={t('policies.ownersHint')}
+          defaultValue={owners}
+          onValue={setOwners}
+        />
+      </fieldset>
+      <RulesFields draft={draft} mayEdit={mayEdit} onDraft={setDraft} />
+    </FormDialog>
   );
 }

@@ -1,5 +1,4 @@
 import { useState } from 'react';
-import type { SubmitEvent } from 'react';
 import { heartbeatLimits, heartbeatNamePattern } from '../../../../src/client/rpc/monitor-client.js';
 import type { CreatedHeartbeat, HeartbeatMonitor } from '../../../../src/client/rpc/monitor-client.js';
 import type { Conversation } from '../../../../src/client/types.js';
@@ -9,15 +8,12 @@ import { ChannelField } from '../../maintenance/channel-field.js';
 import shared from '../../maintenance/maintenance.module.css';
 import { useMonitorClient } from '../../maintenance/use-monitor-data.js';
 import { ownZone } from '../../notifications/quiet-hours/use-quiet.js';
-import { Button } from '../../ui/controls/button.js';
 import { RadioGroup } from '../../ui/controls/radio-group.js';
 import { TextField } from '../../ui/controls/text-field.js';
 import { ZoneField } from '../../ui/controls/zone-field.js';
-import { Notice } from '../../ui/feedback/notice.js';
 import { useAction } from '../../ui/feedback/use-action.js';
 import { forNames } from '../../ui/input/typing.js';
-import { Dialog } from '../../ui/layout/dialog.js';
-import form from '../../ui/styles/form.module.css';
+import { FormDialog } from '../../ui/layout/form-dialog.js';
 import { secondsOf, SpanField, spanOf } from './span-field.js';
 
 type HeartbeatDialogProps = {
@@ -64,8 +60,7 @@ export function HeartbeatDialog({ monitor, channels, onSaved, onUrl, onClose }: 
   const problemOf = (field: keyof typeof valid) =>
     isChecked && !valid[field] ? t(`monitors.bad.${field}`) : undefined;
 
-  const submit = async (event: SubmitEvent) => {
-    event.preventDefault();
+  const submit = async () => {
     setChecked(true);
     if (Object.values(valid).includes(false)) return;
     await run(async () => {
@@ -78,79 +73,75 @@ export function HeartbeatDialog({ monitor, channels, onSaved, onUrl, onClose }: 
   };
 
   return (
-    <Dialog
+    <FormDialog
       title={t(monitor ? 'monitors.edit' : 'monitors.new')}
-      {...(!monitor && { description: t('monitors.newText') })}
+      description={monitor ? undefined : t('monitors.newText')}
+      confirm={t(monitor ? 'common.save' : 'common.create')}
+      busy={busy}
+      problem={problem}
+      noValidate
+      onSubmit={() => void submit()}
       onClose={onClose}
     >
-      <form className={form.form} onSubmit={(event) => void submit(event)} noValidate>
-        <TextField
-          label={t('common.name')}
-          placeholder={t('monitors.nameExample')}
-          autoFocus
-          autoComplete="off"
-          value={name}
-          onValue={setName}
-          problem={problemOf('name')}
+      <TextField
+        label={t('common.name')}
+        placeholder={t('monitors.nameExample')}
+        autoFocus
+        autoComplete="off"
+        value={name}
+        onValue={setName}
+        problem={problemOf('name')}
+      />
+      {!monitor && (
+        <ChannelField
+          channels={channels}
+          hint={t('monitors.channelHint')}
+          problem={problemOf('channel')}
+          value={conversationId}
+          onValue={setConversationId}
         />
-        {!monitor && (
-          <ChannelField
-            channels={channels}
-            hint={t('monitors.channelHint')}
-            problem={problemOf('channel')}
-            value={conversationId}
-            onValue={setConversationId}
+      )}
+      <RadioGroup
+        label={t('monitors.schedule')}
+        value={kind}
+        options={[
+          ['period', t('monitors.period')],
+          ['cron', t('monitors.cron')],
+        ]}
+        onValue={setKind}
+      />
+      <div className={shared.pair}>
+        {isCron ? (
+          <>
+            <TextField
+              {...forNames}
+              dir="ltr"
+              label={t('monitors.cron')}
+              placeholder="30 2 * * 1-5"
+              hint={t('monitors.cronHint')}
+              problem={problemOf('cron')}
+              value={cron}
+              onValue={setCron}
+            />
+            <ZoneField value={timeZone} onValue={setTimeZone} />
+          </>
+        ) : (
+          <SpanField
+            label={t('monitors.period')}
+            hint={t('monitors.periodHint')}
+            problem={problemOf('period')}
+            value={period}
+            onValue={setPeriod}
           />
         )}
-        <RadioGroup
-          label={t('monitors.schedule')}
-          value={kind}
-          options={[
-            ['period', t('monitors.period')],
-            ['cron', t('monitors.cron')],
-          ]}
-          onValue={setKind}
+        <SpanField
+          label={t('monitors.grace')}
+          hint={t('monitors.graceHint')}
+          problem={problemOf('grace')}
+          value={grace}
+          onValue={setGrace}
         />
-        <div className={shared.pair}>
-          {isCron ? (
-            <>
-              <TextField
-                {...forNames}
-                dir="ltr"
-                label={t('monitors.cron')}
-                placeholder="30 2 * * 1-5"
-                hint={t('monitors.cronHint')}
-                problem={problemOf('cron')}
-                value={cron}
-                onValue={setCron}
-              />
-              <ZoneField value={timeZone} onValue={setTimeZone} />
-            </>
-          ) : (
-            <SpanField
-              label={t('monitors.period')}
-              hint={t('monitors.periodHint')}
-              problem={problemOf('period')}
-              value={period}
-              onValue={setPeriod}
-            />
-          )}
-          <SpanField
-            label={t('monitors.grace')}
-            hint={t('monitors.graceHint')}
-            problem={problemOf('grace')}
-            value={grace}
-            onValue={setGrace}
-          />
-        </div>
-        {problem !== '' && <Notice look="bad">{problem}</Notice>}
-        <div className={form.actions}>
-          <Button onClick={onClose}>{t('common.cancel')}</Button>
-          <Button type="submit" look="main" busy={busy}>
-            {t(monitor ? 'common.save' : 'common.create')}
-          </Button>
-        </div>
-      </form>
-    </Dialog>
+      </div>
+    </FormDialog>
   );
 }

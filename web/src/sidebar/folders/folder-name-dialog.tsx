@@ -1,12 +1,9 @@
 import { useState } from 'react';
-import type { SubmitEvent } from 'react';
 import { maxFolderName } from '../../../../src/client/folders/folder-client.js';
 import { t } from '../../i18n/translate.js';
-import { Button } from '../../ui/controls/button.js';
 import { TextField } from '../../ui/controls/text-field.js';
 import { useAction } from '../../ui/feedback/use-action.js';
-import { Dialog } from '../../ui/layout/dialog.js';
-import form from '../../ui/styles/form.module.css';
+import { FormDialog } from '../../ui/layout/form-dialog.js';
 
 type FolderNameDialogProps = {
   /** Missing for a new folder. */
@@ -18,32 +15,28 @@ type FolderNameDialogProps = {
 export function FolderNameDialog({ current, onSave, onClose }: FolderNameDialogProps) {
   const [name, setName] = useState(current ?? '');
   const { busy, problem, run } = useAction();
-  const save = async (event: SubmitEvent) => {
-    event.preventDefault();
+  const save = async () => {
     if (await run(() => onSave(name))) onClose();
   };
   return (
-    <Dialog
+    <FormDialog
       title={current === undefined ? t('folders.newTitle') : t('folders.renameTitle')}
+      confirm={t('common.save')}
+      isReady={name.trim() !== ''}
+      busy={busy}
+      noValidate
+      onSubmit={() => void save()}
       onClose={onClose}
     >
-      <form className={form.form} onSubmit={(event) => void save(event)} noValidate>
-        <TextField
-          label={t('folders.name')}
-          autoComplete="off"
-          autoFocus
-          maxLength={maxFolderName}
-          value={name}
-          onValue={setName}
-          problem={problem || undefined}
-        />
-        <div className={form.actions}>
-          <Button onClick={onClose}>{t('common.cancel')}</Button>
-          <Button type="submit" look="main" busy={busy} disabled={name.trim() === ''}>
-            {t('common.save')}
-          </Button>
-        </div>
-      </form>
-    </Dialog>
+      <TextField
+        label={t('folders.name')}
+        autoComplete="off"
+        autoFocus
+        maxLength={maxFolderName}
+        value={name}
+        onValue={setName}
+        problem={problem || undefined}
+      />
+    </FormDialog>
   );
 }

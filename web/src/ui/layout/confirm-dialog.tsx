@@ -11,7 +11,7 @@ type ConfirmDialogProps = {
   /** The label of the button. */
   readonly confirm: string;
   readonly look?: 'main' | 'danger';
-  readonly change: () => Promise<void>;
+  readonly change: () => Promise<unknown>;
   readonly onClose: () => void;
 };
 

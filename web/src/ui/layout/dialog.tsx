@@ -13,7 +13,7 @@ import styles from './dialog.module.css';
 type DialogProps = {
   readonly title: string;
   /** A short explanation, which screen readers also read. */
-  readonly description?: string;
+  readonly description?: string | undefined;
   /** Has room for messages. */
   readonly isWide?: boolean;
   readonly onClose: () => void;

@@ -1,16 +1,12 @@
 import { useState } from 'react';
-import type { SubmitEvent } from 'react';
 import { typedList } from '../../../../../src/client/input/typed-list.js';
 import type { AlertLabel, Integration } from '../../../../../src/client/integrations/integration-client.js';
 import { t } from '../../../i18n/translate.js';
-import { Button } from '../../../ui/controls/button.js';
 import { SelectField } from '../../../ui/controls/select-field.js';
 import { TextField } from '../../../ui/controls/text-field.js';
-import { Notice } from '../../../ui/feedback/notice.js';
 import { useAction } from '../../../ui/feedback/use-action.js';
 import { forNames } from '../../../ui/input/typing.js';
-import { Dialog } from '../../../ui/layout/dialog.js';
-import form from '../../../ui/styles/form.module.css';
+import { FormDialog } from '../../../ui/layout/form-dialog.js';
 import { withoutOverrides } from '../../../ui/text/bidi-isolate.js';
 import { useIntegrationClient } from '../shared/use-integration-client.js';
 
@@ -37,8 +33,7 @@ export function JsonFieldsDialog({ integration, example, onSaved, onClose }: Jso
   const [fields, setFields] = useState(integration.jsonFields);
   const [resolved, setResolved] = useState(fields.resolvedValues.join(', ') || 'resolved, ok');
   const { busy, problem, run } = useAction();
-  const save = (event: SubmitEvent) => {
-    event.preventDefault();
+  const save = () => {
     const jsonFields = { ...fields, resolvedValues: fields.state === '' ? [] : typedList(resolved) };
     void run(async () => client.update(integration, { jsonFields }).then(onSaved).then(onClose));
   };
@@ -52,35 +47,30 @@ export function JsonFieldsDialog({ integration, example, onSaved, onClose }: Jso
     />
   );
   return (
-    <Dialog
+    <FormDialog
       title={t('integrations.fields.title')}
       description={t('integrations.fields.lead')}
+      confirm={t('common.save')}
+      busy={busy}
+      problem={problem}
+      onSubmit={save}
       onClose={onClose}
     >
-      <form className={form.form} onSubmit={save}>
-        {select('title')}
-        {select('key', t('integrations.fields.keyHint'))}
-        {select('state', t('integrations.fields.stateHint'))}
-        {fields.state !== '' && (
-          <TextField
-            {...forNames}
-            required
-            label={t('integrations.fields.resolved')}
-            hint={t('integrations.fields.resolvedHint')}
-            value={resolved}
-            onValue={setResolved}
-          />
-        )}
-        {select('severity')}
-        {problem !== '' && <Notice look="bad">{problem}</Notice>}
-        <div className={form.actions}>
-          <Button onClick={onClose}>{t('common.cancel')}</Button>
-          <Button type="submit" look="main" busy={busy}>
-            {t('common.save')}
-          </Button>
-        </div>
-      </form>
-    </Dialog>
+      {select('title')}
+      {select('key', t('integrations.fields.keyHint'))}
+      {select('state', t('integrations.fields.stateHint'))}
+      {fields.state !== '' && (
+        <TextField
+          {...forNames}
+          required
+          label={t('integrations.fields.resolved')}
+          hint={t('integrations.fields.resolvedHint')}
+          value={resolved}
+          onValue={setResolved}
+        />
+      )}
+      {select('severity')}
+    </FormDialog>
   );
 }
 

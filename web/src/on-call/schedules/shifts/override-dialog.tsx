@@ -1,5 +1,4 @@
 import { useCallback, useState } from 'react';
-import type { SubmitEvent } from 'react';
 import type { NewOverride, Schedule, ShiftPart } from '../../../../../src/client/rpc/on-call-client.js';
 import { fieldValue, timeOfField } from '../../../../../src/platform/time/device-clock.js';
 import { hour } from '../../../../../src/platform/time/durations.js';
@@ -11,11 +10,9 @@ import { usePeople, useSession } from '../../../session/session-context.js';
 import { Button } from '../../../ui/controls/button.js';
 import { SelectField } from '../../../ui/controls/select-field.js';
 import { TextField } from '../../../ui/controls/text-field.js';
-import { Notice } from '../../../ui/feedback/notice.js';
 import { useAction } from '../../../ui/feedback/use-action.js';
 import { useLoaded } from '../../../ui/feedback/use-loaded.js';
-import { Dialog } from '../../../ui/layout/dialog.js';
-import form from '../../../ui/styles/form.module.css';
+import { FormDialog } from '../../../ui/layout/form-dialog.js';
 import styles from './parts.module.css';
 import { zoneNote } from './shift-text.js';
 import { canOverlap, standInsOf } from './stand-ins.js';
@@ -62,8 +59,7 @@ export function OverrideDialog({ schedule, start: given, onSave, onClose }: Over
     exact !== undefined && text === fieldValue(exact) ? exact : timeOfField(text);
   const [start, end] = [timeOf(from, first), timeOf(until, given.end)];
   const isReversed = end <= Math.max(start, now);
-  const save = async (event: SubmitEvent) => {
-    event.preventDefault();
+  const save = async () => {
     if (isReversed) return;
     const override = {
       username: chosen || bareName(typed.trim()),
@@ -74,83 +70,75 @@ export function OverrideDialog({ schedule, start: given, onSave, onClose }: Over
     if (await run(async () => onSave(override))) onClose();
   };
   return (
-    <Dialog
+    <FormDialog
       title={t('schedules.overrideOf', { name: schedule.name })}
       description={t('schedules.overrideLead')}
+      confirm={t('schedules.addOverride')}
+      busy={busy}
+      problem={problem}
+      onSubmit={() => void save()}
       onClose={onClose}
     >
-      <form className={form.form} onSubmit={(event) => void save(event)}>
-        <SelectField
-          label={t('schedules.who')}
-          value={chosen}
-          options={[
-            ...offered.map((name) => [name, nameOf(name)] as const),
-            ['', t('schedules.someoneElse')],
-          ]}
-          onValue={setChosen}
+      <SelectField
+        label={t('schedules.who')}
+        value={chosen}
+        options={[...offered.map((name) => [name, nameOf(name)] as const), ['', t('schedules.someoneElse')]]}
+        onValue={setChosen}
+      />
+      {chosen === '' && (
+        <PersonField
+          label={t('common.name')}
+          hint={t('schedules.membersOnly')}
+          required
+          value={typed}
+          onValue={setTyped}
         />
-        {chosen === '' && (
-          <PersonField
-            label={t('common.name')}
-            hint={t('schedules.membersOnly')}
-            required
-            value={typed}
-            onValue={setTyped}
-          />
-        )}
-        {isShared && (
-          <SelectField
-            label={t('schedules.replaces')}
-            value={replaces}
-            options={[
-              ['', t('schedules.everyoneOnCall')],
-              ...[...new Set([given.username ?? [], people].flat())].map(
-                (name) => [name, nameOf(name)] as const,
-              ),
-            ]}
-            hint={replaces === '' ? undefined : t('schedules.replacesHint')}
-            onValue={setReplaces}
-          />
-        )}
-        <div className={styles.pair}>
-          <TextField
-            label={t('schedules.from')}
-            type="datetime-local"
-            required
-            max="2099-12-31T23:59"
-            value={from}
-            onValue={setFrom}
-          />
-          <TextField
-            label={t('schedules.until')}
-            type="datetime-local"
-            required
-            max="2099-12-31T23:59"
-            value={until}
-            onValue={setUntil}
-            hint={zoneNote([schedule])}
-            problem={isReversed ? t('schedules.endsTooEarly') : undefined}
-          />
-        </div>
-        <div className={styles.actions} role="group" aria-label={t('schedules.length')}>
-          {lengths.map((count) => (
-            <Button
-              key={count}
-              disabled={from === ''}
-              onClick={() => setUntil(fieldValue(Math.max(start, now) + count * hour))}
-            >
-              {t('schedules.hourCount', { count })}
-            </Button>
-          ))}
-        </div>
-        {problem !== '' && <Notice look="bad">{problem}</Notice>}
-        <div className={form.actions}>
-          <Button onClick={onClose}>{t('common.cancel')}</Button>
-          <Button type="submit" look="main" busy={busy}>
-            {t('schedules.addOverride')}
+      )}
+      {isShared && (
+        <SelectField
+          label={t('schedules.replaces')}
+          value={replaces}
+          options={[
+            ['', t('schedules.everyoneOnCall')],
+            ...[...new Set([given.username ?? [], people].flat())].map(
+              (name) => [name, nameOf(name)] as const,
+            ),
+          ]}
+          hint={replaces === '' ? undefined : t('schedules.replacesHint')}
+          onValue={setReplaces}
+        />
+      )}
+      <div className={styles.pair}>
+        <TextField
+          label={t('schedules.from')}
+          type="datetime-local"
+          required
+          max="2099-12-31T23:59"
+          value={from}
+          onValue={setFrom}
+        />
+        <TextField
+          label={t('schedules.until')}
+          type="datetime-local"
+          required
+          max="2099-12-31T23:59"
+          value={until}
+          onValue={setUntil}
+          hint={zoneNote([schedule])}
+          problem={isReversed ? t('schedules.endsTooEarly') : undefined}
+        />
+      </div>
+      <div className={styles.actions} role="group" aria-label={t('schedules.length')}>
+        {lengths.map((count) => (
+          <Button
+            key={count}
+            disabled={from === ''}
+            onClick={() => setUntil(fieldValue(Math.max(start, now) + count * hour))}
+          >
+            {t('schedules.hourCount', { count })}
           </Button>
-        </div>
-      </form>
-    </Dialog>
+        ))}
+      </div>
+    </FormDialog>
   );
 }

@@ -2,17 +2,15 @@ import { useEffect } from 'react';
 import type { ReactNode } from 'react';
 import { askBeforeLeaving } from '../browser/ask-before-leaving.js';
 import type { Admission } from '../encryption/conversation/use-admission.js';
-import { t } from '../i18n/translate.js';
-import { Button } from '../ui/controls/button.js';
 import { Dialog } from '../ui/layout/dialog.js';
-import form from '../ui/styles/form.module.css';
+import { DialogForm } from '../ui/layout/form-dialog.js';
 import { closeIncidentDialog } from './open-dialog.js';
 
-type FormDialogProps = {
+type ActionDialogProps = {
   readonly title: string;
   readonly description?: string;
-  /** The label of the button. Default: the title. */
-  readonly confirm?: string;
+  /** The label of the button. */
+  readonly confirm: string;
   readonly isReady?: boolean;
   readonly action: Admission;
   readonly onSubmit: () => void;
@@ -22,8 +20,8 @@ type FormDialogProps = {
 };
 
 /** The frame of an incident's forms. After an error it stays open, with everything that was typed. */
-export function FormDialog(props: FormDialogProps): ReactNode {
-  const { title, description, confirm = title, isReady = true, action, onSubmit, onCancel, children } = props;
+export function ActionDialog(props: ActionDialogProps): ReactNode {
+  const { title, description, action, onCancel, children, ...rest } = props;
   // These actions take several requests.
   useEffect(() => (action.busy ? askBeforeLeaving() : undefined), [action.busy]);
   const cancel = (): void => {
@@ -31,23 +29,11 @@ export function FormDialog(props: FormDialogProps): ReactNode {
     closeIncidentDialog();
   };
   return (
-    <Dialog title={title} {...(description !== undefined && { description })} onClose={closeIncidentDialog}>
-      <form
-        className={form.form}
-        onSubmit={(event) => {
-          event.preventDefault();
-          if (isReady && !action.busy) onSubmit();
-        }}
-      >
+    <Dialog title={title} description={description} onClose={closeIncidentDialog}>
+      <DialogForm {...rest} busy={action.busy} onCancel={cancel}>
         {children}
         {action.notice}
-        <div className={form.actions}>
-          <Button onClick={cancel}>{t('common.cancel')}</Button>
-          <Button type="submit" look="main" busy={action.busy} disabled={!isReady}>
-            {confirm}
-          </Button>
-        </div>
-      </form>
+      </DialogForm>
       {action.dialog}
     </Dialog>
   );

@@ -101,14 +101,14 @@ export class HoldfastServer implements RouteServer, WebContext {
   /**
    * Opens the data folder and the ports. From here on every call gets an answer, which is UNAVAILABLE until `start` is
    * done. Throws ConfigError, FolderError, EngineError or StartError; then everything that was started has been
-   * stopped.
+   * stopped. `webFiles`: default: loaded from the built page.
    */
-  static async open(options: ServerOptions): Promise<HoldfastServer> {
+  static async open(options: ServerOptions, webFiles?: WebFiles): Promise<HoldfastServer> {
     const { config } = options;
     requireValidUtf8();
     const address = await resolveHost(config);
     await requireSafeAddresses(config, address);
-    const files = await WebFiles.load();
+    const files = webFiles ?? (await WebFiles.load());
     const server = new HoldfastServer(await openParts(options), files, address);
     try {
       await server.components.open();

@@ -21,15 +21,16 @@ export async function violations({ page }: Person): Promise<string[]> {
   const found = [];
   // A dialog that is still fading in does not count as open yet.
   await page.evaluate(settled);
-  await page.evaluate(axe);
+  // A second copy would have to be compiled again.
+  if (!(await page.evaluate<boolean>(`'axe' in window`))) await page.evaluate(axe);
   for (const [colorScheme, runOnly] of [
     ['light', everything],
     ['dark', ofColors],
   ] as const) {
     await page.emulateMedia({ colorScheme });
     const options = JSON.stringify({ runOnly, resultTypes: ['violations'] });
-    const result = await page.evaluate<{ violations: Violation[] }>(`axe.run(document, ${options})`);
-    for (const { id, nodes } of result.violations) {
+    const scan = `axe.run(document, ${options}).then((result) => result.violations)`;
+    for (const { id, nodes } of await page.evaluate<Violation[]>(scan)) {
       // Where a menu stands it is not for the landmarks to say; axe itself leaves out dialogs.
       if (id === 'region' && nodes.every(({ html }) => html.includes('data-radix-popper-co'))) continue;
       found.push(...nodes.map(({ html }) => `${colorScheme}: ${id}: ${html.slice(0, 200)}`));

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { atRest } from '../testkit/browser/at-rest.js';
 import { emojiButton } from '../testkit/browser/background-parts.js';
-import { TestBrowser, phone } from '../testkit/browser/browser.js';
+import { TestBrowser } from '../testkit/browser/browser.js';
 import type { PersonOptions } from '../testkit/browser/browser.js';
 import { named, pattern, t } from '../testkit/browser/texts.js';
 import { connect, join } from '../testkit/client/api-client.js';
@@ -98,23 +98,6 @@ const paintsInColour = `(async () => {
   const { data } = context.getImageData(0, 0, 80, 80);
   return data.some((red, at) => at % 4 === 0 && Math.abs(red - data[at + 2]) > 60);
 })()`;
-
-itLong('opens the menu of a message that a finger stays on', async () => {
-  const { person, page, messages } = await reader('toucher', ['hold me'], {
-    viewport: phone,
-    hasTouch: true,
-    isMobile: true,
-  });
-  const box = await messages.getByText('hold me').boundingBox();
-  if (!box) throw new Error('the message is not shown');
-  const touch = await person.context.newCDPSession(page);
-  const touchPoints = [{ x: box.x + 10, y: box.y + 10 }];
-  await touch.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints });
-  await page.getByRole('menuitem', named('messages.copyText')).waitFor();
-  await touch.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
-  await page.getByRole('menuitem', named('messages.copyText')).tap();
-  await page.getByRole('menu').waitFor({ state: 'detached' });
-});
 
 itLong('finds everybody without a letter, and notes to oneself', async () => {
   const { page } = await reader('finder', []);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { backgroundParts } from '../testkit/browser/background-parts.js';
+import { backgroundParts, emojiButton } from '../testkit/browser/background-parts.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
 import { named, t } from '../testkit/browser/texts.js';
 import { connect, join } from '../testkit/client/api-client.js';
@@ -37,6 +37,7 @@ async function writing(name: string) {
 
 it('knows its shortcuts on a Russian keyboard, and letters of an Arabic one wherever the focus is', async () => {
   const { person, page, field, other, press } = await writing('cyril');
+  await emojiButton(page).waitFor();
   await backgroundParts(page);
   await field.fill('жирный');
   await field.press('Control+a');

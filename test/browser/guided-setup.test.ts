@@ -141,6 +141,25 @@ it('an owner follows the guided setup and invites somebody, who lands in its fir
   expect(await admin('default-channels')).not.toContain(`#${handle}`);
 });
 
+it('an owner who signs up before the page has checked the link still gets the guided setup', async () => {
+  const home = await temporaryFolder();
+  const settings = { server_data: join(home, 'data') };
+  const { address } = await startServer(settings);
+  const config = join(home, 'config.json');
+  await writeFile(config, JSON.stringify(settings));
+  const invite = ['admin', 'invite', '--role', 'owner', '--config', config];
+  const { out: link } = await new CommandLine(home, address).run(invite);
+  const ann = await browser.person();
+  const { page } = ann;
+  const release = await ann.hold('GetRegistration');
+  await page.goto(link);
+  await page.getByRole('textbox', named('common.username')).fill('ann');
+  await page.getByRole('textbox', named('common.password')).fill(password);
+  await page.getByRole('button', named('welcome.signUp')).click();
+  release();
+  await page.getByRole('heading', named('setup.name.title')).waitFor();
+});
+
 it('after an import, the owner joins the default channel and invites everybody', async () => {
   const mail = await MailServer.start();
   const home = await temporaryFolder();

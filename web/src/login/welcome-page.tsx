@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
 import type { SubmitEvent } from 'react';
+import type { ChatClient } from '../../../src/client/chat-client.js';
 import { ClientError } from '../../../src/client/client-error.js';
 import { typedUsername } from '../../../src/client/input/typed-username.js';
 import { forgetRewind } from '../session/storage/stored-rewind.js';
@@ -58,7 +59,7 @@ export function WelcomePage({
   const [isFolded, setFolded] = useState(false);
   // The visitor can't create an account, at least without an invitation that works.
   const [isBarred, setBarred] = useState(false);
-  const isOwnerLink = useRef(false);
+  const isOwnerLink = useRef<boolean>(undefined);
   const isNew = mode === 'sign up';
   const hasForm = !isNew || !isBarred;
   const form = useRef<HTMLFormElement>(null);
@@ -104,8 +105,12 @@ export function WelcomePage({
     if (found.username !== undefined || (found.password !== undefined && !isNew)) return;
     setBusy(true);
     try {
+      const usesLink = isNew && invitation !== '';
+      // On a slow network, the form can be sent before the note has loaded. A used link no longer tells its role.
+      const isOwner =
+        usesLink && (isOwnerLink.current ?? (await makesOwner(app.createStranger(), invitation)));
       await (isNew ? app.signUp({ username, password, invitation }) : app.logIn({ username, password }));
-      if (isNew && invitation !== '') go({ page: isOwnerLink.current ? 'setup' : 'home' });
+      if (usesLink) go({ page: isOwner ? 'setup' : 'home' });
     } catch (error) {
       const told: Problems = { ...found, ...explain(error) };
       // An error only refers to the value at the time of the attempt.
@@ -143,9 +148,9 @@ export function WelcomePage({
               <RegistrationNote
                 code={invitation}
                 toGroup={isInvited}
-                onLoaded={({ registration, invited, makesOwner }) => {
-                  isOwnerLink.current = makesOwner;
-                  setBarred(registration !== 'open' && !invited);
+                onLoaded={(state) => {
+                  isOwnerLink.current = state.makesOwner;
+                  setBarred(state.registration !== 'open' && !state.invited);
                 }}
               />
             </LazyBoundary>
@@ -260,4 +265,9 @@ function explain(error: unknown): Problems {
   if (error.reason.startsWith('USERNAME_')) return { username: error.message };
   if (error.reason.startsWith('PASSWORD_') && !error.busy) return { password: error.message };
   return { form: error.message, isSuperseded: error.reason === 'SERVER_SUPERSEDED' };
+}
+
+async function makesOwner(client: ChatClient, invitation: string): Promise<boolean> {
+  const { registrationOf } = await import('../../../src/client/login/anonymous-requests.js');
+  return (await registrationOf(client, invitation)).makesOwner;
 }

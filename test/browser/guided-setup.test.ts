@@ -12,7 +12,7 @@ import { MailServer } from '../testkit/external/mail-server.js';
 import { startServer } from '../testkit/server/running-server.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
-const browser = TestBrowser.use();
+const browser = TestBrowser.use({ intercepts: true });
 
 /** Runs in the page, because the headless browser denies notifications. */
 const allowedNotifications = `window.Notification = class {

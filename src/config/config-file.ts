@@ -31,7 +31,7 @@ const mistakes: Readonly<Record<string, string>> = {
 
 /**
  * A configuration file in JSON, which may have comments and trailing commas (JSONC). It is encoded as UTF-8, or as UTF-16
- * with a byte-order mark. Errors name the line.
+ * with a byte order mark. Errors name the line.
  */
 export class ConfigFile {
   private constructor(

@@ -383,7 +383,7 @@ describe('readConfig', () => {
   it('refuses UTF-16 without a mark', () => {
     for (const bytes of [utf16(written), utf16(written).swap16()])
       expect(() => readConfig(fileWith(bytes), {})).toThrow(
-        /config\.json: .* without a byte-order mark\. Save/,
+        /config\.json: .* without a byte order mark\. Save/,
       );
   });
 

@@ -95,9 +95,9 @@ it("finds Mattermost's files by their names in UTF-8, and refuses a code page in
   await expect(move(chat, packed)).rejects.toThrow(/^data\/a\/.*\.txt: the name is not encoded as UTF-8/);
 });
 
-it('says that lines in UTF-16 need a byte-order mark', async () => {
+it('says that lines in UTF-16 need a byte order mark', async () => {
   const { chat } = await startChat();
   const lines = Buffer.from(mattermostExport({})['import.jsonl'] as string, 'utf16le');
   const file = join(await folderOf({ 'import.jsonl': lines }), 'import.jsonl');
-  await expect(move(chat, file)).rejects.toThrow('UTF-16 without a byte-order mark');
+  await expect(move(chat, file)).rejects.toThrow('UTF-16 without a byte order mark');
 });

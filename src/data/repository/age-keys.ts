@@ -38,6 +38,7 @@ export function parseIdentities(bytes: Buffer): readonly string[] {
   if (candidates.length > 0) throw badKey('contains a mistyped or incomplete key');
   if (has(/^AGE-PLUGIN-/)) throw badKey(`needs an age plugin, ${unsupported}`);
   if (has(sshKey)) throw badKey(`contains an SSH key, ${unsupported}`);
+  if (has(/\0/)) throw badKey('is not text, or is UTF-16 without a byte order mark. Save it as UTF-8.');
   const found = has(/^age1/) ? 'only a public key' : 'no key';
   throw badKey(`contains ${found}. It needs a private key, which is a line that starts with AGE-SECRET-KEY-`);
 }

@@ -27,7 +27,7 @@ it.each([
   ['old line ends', saved(',', '\r')],
   ['lines of two systems', saved(',', '\r\n').replace('\r\ncat', '\ncat')],
   ['spaces after its commas', saved(',').replaceAll(',"', ', "')],
-  ['a byte-order mark', `\ufeff${saved(';')}`],
+  ['a byte order mark', `\ufeff${saved(';')}`],
   ['UTF-16', Buffer.from(`\ufeff${saved('\t', '\r\n')}`, 'utf16le')],
   ['the separator in the first line', `sep=;\r\n${saved(';', '\r\n')}`],
   ['a title, and empty rows', `The crew;;\n;;\n${saved(';')};;\n\n`],
@@ -88,7 +88,7 @@ it.each([
     Buffer.from('username,name\nivan,\xc8\xe2\xe0\xed\n', 'latin1'),
     /^line 2: the text is not encoded as .* "CSV UTF-8"\.$/,
   ],
-  [Buffer.from('username\nben\n', 'utf16le'), /UTF-16 without a byte-order mark.* "CSV UTF-8"\.$/],
+  [Buffer.from('username\nben\n', 'utf16le'), /UTF-16 without a byte order mark.* "CSV UTF-8"\.$/],
 ])('says what is wrong with %j', (text, message) => {
   expect(() => readPeople(Buffer.from(text))).toThrow(TableError);
   expect(() => readPeople(Buffer.from(text))).toThrow(message);

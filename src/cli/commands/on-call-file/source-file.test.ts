@@ -47,7 +47,7 @@ function problemsIn(text: string): readonly string[] {
 
 it.each([
   ['UTF-8', Buffer.from(sample)],
-  ['a byte-order mark and CRLF', Buffer.from(`\ufeff${sample.replaceAll('\n', '\r\n')}`)],
+  ['a byte order mark and CRLF', Buffer.from(`\ufeff${sample.replaceAll('\n', '\r\n')}`)],
   ['CR', Buffer.from(sample.replaceAll('\n', '\r'))],
   ['UTF-16', Buffer.from(`\ufeff${sample}`, 'utf16le')],
   ['big-endian UTF-16', Buffer.from(`\ufeff${sample}`, 'utf16le').swap16()],

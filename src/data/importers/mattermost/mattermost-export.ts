@@ -54,7 +54,7 @@ export async function readMattermost(archive: Archive, file: string, sink: Sourc
 
 function parseLine(line: string): Fields {
   try {
-    // Files that were joined can have a byte-order mark in any line.
+    // Files that were joined can have a byte order mark in any line.
     return fieldsOf(JSON.parse(line.trim()));
   } catch (cause) {
     throw cause instanceof SourceError

@@ -13,7 +13,7 @@ export function decodeName(bytes: Buffer): string {
   const name = bytes.toString();
   if (isUtf8(bytes)) return name;
   throw new SourceError(
-    `${name}: the name is not encoded as UTF-8. Import the original zip file, or save the names as UTF-8. See docs/admin/importing.md#file-names`,
+    `${name}: the name is not encoded as UTF-8. Import the original zip file, rename this file, or zip the folder with UTF-8 names. See docs/admin/importing.md#file-names`,
   );
 }
 

@@ -19,7 +19,7 @@ export async function sourceKindOf(path: string): Promise<SourceKind | undefined
   // Most are zip files. The reader of tables says how to save them instead.
   if (/\.(?:xls[xm]?|ods|numbers)$/i.test(path)) return 'table';
   if (start.subarray(0, 4).equals(Buffer.from('PK\x03\x04', 'latin1'))) return 'zip';
-  // Without null characters, so that UTF-16 without a byte-order mark reaches the reader that explains the problem.
+  // Without null characters, so that UTF-16 without a byte order mark reaches the reader that explains the problem.
   const text = new TextDecoder(encodingOf(start)).decode(start).replaceAll('\0', '').trimStart();
   // Also if something else is above its first line, so that the error names that line.
   const first = text.split('\n').find((line) => line.trimStart().startsWith('{'));

@@ -41,7 +41,7 @@ describe('pasted text', () => {
 describe('a table', () => {
   const table = 'Name;E-Mail-Adresse\r\nJürgen Groß;j@x.org\r\n;\r\n';
   it.each([
-    ['UTF-8 with a byte-order mark', Buffer.from(`\ufeff${table}`)],
+    ['UTF-8 with a byte order mark', Buffer.from(`\ufeff${table}`)],
     ['UTF-16', Buffer.from(`\ufeff${table.replaceAll(';', '\t')}`, 'utf16le')],
     ['rows above the titles', Buffer.from(`sep=;\nStaff 2026\n\n${table}`)],
   ])('in %s', (_, bytes) => expect(read(bytes)).toEqual(['j@x.org|Jürgen Groß']));

@@ -13,7 +13,7 @@ import { payloadIn } from '../../../integrations/webhooks/http/webhook-body.js';
 export type CallBody = {
   /** Up to the last 1 MiB that has arrived. */
   readonly tail: Buffer;
-  /** UTF-8, unless the body starts with a byte-order mark. */
+  /** UTF-8, unless the body starts with a byte order mark. */
   readonly encoding: string;
   /** Why the rest wasn't read: REQUEST_TOO_LARGE, UPLOAD_SLOW or REQUEST_MALFORMED. */
   readonly refusal?: ChatError;

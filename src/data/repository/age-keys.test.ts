@@ -19,6 +19,7 @@ it.each([
   ['contains a mistyped or incomplete key', one.slice(0, -1)],
   ['needs an age plugin', 'AGE-PLUGIN-YUBIKEY-1QQ'],
   ['contains an SSH key', '-----BEGIN OPENSSH PRIVATE KEY-----'],
+  ['is not text, or is UTF-16 without a byte order mark', Buffer.from(one, 'utf16le').toString()],
   ['is itself encrypted', 'age-encryption.org/v1\n-> scrypt'],
 ])('says that a key file %s', (reason, text) => {
   expect(() => parseIdentities(Buffer.from(text))).toThrow(`the key file ${reason}`);

@@ -41,14 +41,17 @@ async function* trialsOf({
   point,
   seed,
   seeds,
+  seconds,
   without,
 }: Options): AsyncGenerator<Trial> {
+  // Without a time limit, each seed stands alone, so that any range of seeds can be repeated.
+  const seen = seconds < Infinity ? new Map<string, number>() : undefined;
   if (rehearse || point !== undefined) for (const story of scenarios) yield storyTrial(story, point);
-  else if (!sweep) for (let i = 0; i < seeds; i += 1) yield await trialOf(seed + i, scenarios, without);
+  else if (!sweep) for (let i = 0; i < seeds; i += 1) yield await trialOf(seed + i, scenarios, without, seen);
   else
     for (const kind of ['commit', 'read'] as const)
       for (const story of scenarios)
-        for (const one of (await pointsOf(story))[kind]) yield storyTrial(story, one);
+        for (const one of (await pointsOf(story))[kind]) yield storyTrial(story, one.point);
 }
 
 /** Leaves out the faults that the finding doesn't need, and replays it. */

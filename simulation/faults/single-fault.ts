@@ -12,7 +12,7 @@ const durations = { crash: 2_000, pause: 15_000 };
 
 /** One fault at one store call of a story. Up to that call, all runs of the story are the same. */
 export class SingleFault implements FaultSource {
-  readonly calls: StoreCall['kind'][] = [];
+  readonly calls: StoreCall[] = [];
 
   /** `point`: counts through the faults of each call. Undefined: there is no fault. */
   constructor(private readonly point: number | undefined) {}
@@ -24,8 +24,7 @@ export class SingleFault implements FaultSource {
   begin(cluster: SimulatedCluster): () => void {
     const { environment } = cluster;
     environment.onStoreCall = (process, call) => {
-      const fault =
-        faultsPerCall[(this.point ?? -1) - (this.calls.push(call.kind) - 1) * faultsPerCall.length];
+      const fault = faultsPerCall[(this.point ?? -1) - (this.calls.push(call) - 1) * faultsPerCall.length];
       const node = fault && cluster.nodes.find((one) => one === process);
       if (!node) return undefined;
       const { kind, when } = fault;

@@ -1,6 +1,7 @@
 import { StoreError } from '../../src/storage/kv/store-error.js';
 import type {
   ChangeBatch,
+  Check,
   Commit,
   CommitResult,
   KeyRange,
@@ -13,7 +14,11 @@ import type {
 import { validateCommit, validateRange, validateRead } from '../../src/storage/kv/validate.js';
 import type { Revisions } from './revisions.js';
 
-export type StoreCall = { readonly kind: 'read' | 'commit'; readonly rows: readonly ReadRequest[] };
+export type StoreCall = {
+  readonly kind: 'read' | 'commit';
+  readonly rows: readonly ReadRequest[];
+  readonly checks?: readonly Check[];
+};
 
 /** What lies between a node and the data. */
 export interface StoreLink {
@@ -60,7 +65,8 @@ export class Replica implements Store {
     const share = Number(commit.reserve ?? 0);
     if (share < 1 && this.data.reserveUsed >= share)
       throw new StoreError('OUT_OF_SPACE', 'the store is full');
-    return this.link.request({ kind: 'commit', rows: commit.writes }, () => this.data.commit(commit));
+    const { writes: rows, checks } = commit;
+    return this.link.request({ kind: 'commit', rows, checks }, () => this.data.commit(commit));
   }
 
   async *changes(after: number, { signal }: RequestOptions = {}): AsyncGenerator<ChangeBatch> {

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { testFiles } from './scripts/tests/tiers.js';
 import { compiledSources } from './test/testkit/runner/compiled-sources.js';
@@ -12,6 +13,8 @@ import { NoSkips } from './test/testkit/runner/no-skips.js';
 const stage = process.env.HOLDFAST_TEST_STAGE;
 const failureList = process.env.HOLDFAST_TEST_FAILURES;
 const times = process.env.HOLDFAST_TEST_TIMES;
+// `npm run mutants` runs tests against its own copy of the program.
+const probed = process.env.HOLDFAST_TEST_PROBED;
 const { files, workers } = stage
   ? (JSON.parse(stage) as { readonly files: string[]; readonly workers: number })
   : { files: testFiles().filter((file) => !file.startsWith('test/long/')), workers: 3 };
@@ -38,14 +41,16 @@ const common = {
     'test/testkit/runner/end-scopes.ts',
     'test/testkit/runner/file-cost.ts',
     'test/testkit/runner/property-seed.ts',
+    ...(probed ? [join(probed, 'simulation/mutants/test-setup.js')] : []),
   ],
   // The compiled program is run as it is. Node.js would refuse a library's JSON, because imports lose their attributes here.
-  server: { deps: { external: [/\/dist\/(?!.*\.json$)/] } },
+  server: { deps: { external: [/\/(dist|mutants\/js)\/(?!.*\.json$|.*test-setup)/] } },
 };
 // Most of what a test allocates dies young, and a larger nursery collects it less often.
 const execArgv = ['--min-semi-space-size=64', '--max-semi-space-size=64', ...engineFlags];
 // Only scripts/test.js knows that dist/ is current.
-const plugins = process.env.HOLDFAST_TEST_COMPILED ? [compiledSources(import.meta.dirname)] : [];
+const compiled = probed ? join(probed, 'src') : process.env.HOLDFAST_TEST_COMPILED && 'dist';
+const plugins = compiled ? [compiledSources(import.meta.dirname, compiled)] : [];
 const projects = [
   {
     plugins,

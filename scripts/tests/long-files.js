@@ -44,7 +44,7 @@ const byFolder = {
     'survivor',
   ],
   'test/domain': ['cut-off-store', 'group-half-done', 'move-in-batches', 'pack-faults'],
-  'test/engine': ['maintenance', 'moving', 'other-cluster', 'supervision'],
+  'test/etcd-supervisor': ['maintenance', 'moving', 'other-cluster', 'supervision'],
   'test/hosts': [
     ...[
       'diagnoses',
@@ -70,11 +70,11 @@ const byFolder = {
     'slow-download',
     'slow-readers',
   ],
-  'test/kv-etcd': ['member-copy', 'salvage'],
-  'test/robustness': ['encryption-restore', 'removed-node', 'space'],
+  'test/etcd-store': ['member-copy', 'salvage'],
+  'test/cluster-faults': ['encryption-restore', 'removed-node', 'space'],
   'test/scheduled-backups': ['cluster', 'page'],
   'test/terminal': ['emoji-and-reminders', 'held-scheduled', 'history', 'names'],
-  'test/transfer': ['groups', 'packed-history', 'packed-rows'],
+  'test/backup-and-export': ['groups', 'packed-history', 'packed-rows'],
 };
 
 export const longFiles = Object.entries(byFolder).flatMap(([folder, names]) =>

@@ -40,8 +40,8 @@ export const users = {
     ...[
       'test/testkit/cluster/random-round',
       'test/testkit/hosts/guide-site',
-      'test/robustness/',
-      'test/engine/',
+      'test/cluster-faults/',
+      'test/etcd-supervisor/',
       'test/long/',
     ],
     ...['start-stop', 'operation', 'change-of-mode', 'safe-restore'].map(
@@ -62,7 +62,7 @@ export const users = {
     'test/cli/outbox',
   ],
   namespaces: [
-    ...['test/testkit/hosts/test-bed', 'test/robustness/faults', 'test/cli/minimal-system'],
+    ...['test/testkit/hosts/test-bed', 'test/cluster-faults/faults', 'test/cli/minimal-system'],
     ...['postponed-upgrade', 'start-stop', 'deletion', 'upgrade', 'full-disk'].map(
       (name) => `test/integration/${name}.test`,
     ),
@@ -77,7 +77,7 @@ export const users = {
   nginx: ['test/testkit/external/nginx', 'test/testkit/hosts/guide-site'],
   minio: ['test/testkit/external/minio'],
   ntfy: ['test/testkit/external/ntfy'],
-  age: ['test/repository/age.test'],
+  age: ['test/backup-repository/age.test'],
   pebble: ['test/testkit/external/pebble'],
   bind: ['test/testkit/hosts/dns-tree'],
   unbound: ['test/testkit/hosts/dns-tree'],

@@ -9,10 +9,10 @@ import { stagesOf } from './tiers.js';
 const estimates = [
   [/^test\/long\/(fresh-machine|silent-pairs)\./, 800],
   [/^test\/long\/(debian-package|power-cuts|random-round|random-round-on-hosts|release)\./, 360],
-  [/^test\/(integration\/encryption|robustness\/encryption-restore)\./, 500],
-  [/^test\/(acme|hosts|robustness)\//, 150],
+  [/^test\/(integration\/encryption|cluster-faults\/encryption-restore)\./, 500],
+  [/^test\/(acme|hosts|cluster-faults)\//, 150],
   [/^test\/long\//, 100],
-  [/^test\/(browser|cli|engine)\//, 50],
+  [/^test\/(browser|cli|etcd-supervisor)\//, 50],
   [/^test\//, 20],
 ];
 

@@ -7,7 +7,7 @@ import { needsOf, root } from './needs.js';
 /** @typedef {'unit' | 'default' | 'system' | 'long'} Tier */
 
 /** One journey in a browser, and five nodes that lose two. */
-const samples = ['test/browser/newcomers.test.ts', 'test/robustness/files.test.ts'];
+const samples = ['test/browser/newcomers.test.ts', 'test/cluster-faults/files.test.ts'];
 /** Three browsers that encode video need all cores. Beside other tests, a page can stall for a minute. */
 const videoCalls = 'test/browser/calls.test.ts';
 /** Its commands take many round trips between five delayed hosts. Beside other clusters, they miss their deadlines. */
@@ -21,13 +21,13 @@ const basics = ['build', 'strace', 'script'];
  * step, or go through all methods or all data.
  */
 const lengthy = [
-  ...['cli', 'fuzz', 'releases', 'round-trips', 'scheduled-backups', 'terminal', 'transfer'].map(
+  ...['cli', 'fuzz', 'releases', 'round-trips', 'scheduled-backups', 'terminal', 'backup-and-export'].map(
     (name) => `test/${name}/`,
   ),
   'simulation/seeds.test.ts',
 ];
 /** Folders that `npm test` leaves to `test:system`. Their files that need no build or tool also run in `test:unit`. */
-const systemFolders = /^test\/(browser|domain|exchange|integration|kv-etcd|repository)\//;
+const systemFolders = /^test\/(browser|domain|exchange|integration|etcd-store|backup-repository)\//;
 
 /** @returns {string[]} All test files, from the project's root. */
 export function testFiles() {

@@ -534,7 +534,7 @@ it('every command prints one object a line with --json, and nothing else', async
   walked.add('node move');
   // survivor.test.ts has the objects of the messages.
   await walk('node lost-messages', ['--discard', '--config', ...own], ['discarded']);
-  // A node alone has nothing to copy from; test/robustness/self-repair.test.ts has the object.
+  // A node alone has nothing to copy from; test/cluster-faults/self-repair.test.ts has the object.
   const alone = await shell.run(['--json', 'node', 'repair', ...own]);
   expect([alone.status, objects(alone.err)]).toMatchObject([1, [{ error: 'REFUSED' }]]);
   walked.add('node repair');
@@ -588,7 +588,7 @@ it('every command prints one object a line with --json, and nothing else', async
   walked.add('chat');
   // init-join.test.ts has their objects.
   walked.add('init').add('join');
-  // test/robustness/recovery.test.ts has its object.
+  // test/cluster-faults/recovery.test.ts has its object.
   walked.add('recover');
   // buttons.test.ts has their objects.
   walked.add('press').add('ephemeral');

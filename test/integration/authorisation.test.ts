@@ -974,7 +974,7 @@ const rules: Record<string, Rule> = {
       query: JSON.stringify({ terms: [], has: [], conversations: [], limit: 1, revision: 0 }),
     }),
   },
-  // It goes on only for who proves to know another secret, too (test/kv-etcd/forwarding.test.ts).
+  // It goes on only for who proves to know another secret, too (test/etcd-store/forwarding.test.ts).
   'holdfast.internal.v1.NodeService.Commit': { may: nodes, request: () => ({ nonce: Buffer.alloc(32) }) },
 };
 

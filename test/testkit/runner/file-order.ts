@@ -5,15 +5,15 @@ import type { TestSpecification } from 'vitest/node';
 /** Seconds that files usually take on two cores: the first pattern that matches. */
 const usual: readonly (readonly [RegExp, number])[] = [
   [
-    /^test\/(robustness\/(killed-nodes|suite)|hosts\/operations-guide|browser\/(calls|urgent|account|administration|encrypted-conversations))\./,
+    /^test\/(cluster-faults\/(killed-nodes|suite)|hosts\/operations-guide|browser\/(calls|urgent|account|administration|encrypted-conversations))\./,
     70,
   ],
   [
-    /^test\/(integration\/(authorisation|encryption)|cli\/(json|outbox)|releases\/releases|round-trips\/round-trips|transfer\/faults)\./,
+    /^test\/(integration\/(authorisation|encryption)|cli\/(json|outbox)|releases\/releases|round-trips\/round-trips|backup-and-export\/faults)\./,
     50,
   ],
-  [/^test\/(robustness|engine|cli|hosts)\//, 30],
-  [/^test\/(browser|integration|kv-etcd|scheduled-backups|terminal|transfer)\//, 15],
+  [/^test\/(cluster-faults|etcd-supervisor|cli|hosts)\//, 30],
+  [/^test\/(browser|integration|etcd-store|scheduled-backups|terminal|backup-and-export)\//, 15],
   [/^test\//, 4],
   [/./, 1],
 ];
@@ -48,7 +48,7 @@ export function inTurn<File extends TimedFile>(files: readonly File[], workers: 
 /** The order in which vitest starts test files. Files that need a process of their own come first. */
 export class FileOrder extends BaseSequencer {
   /** Of files that keep a core busy alone. */
-  static demanding = /^test\/(robustness\/|hosts\/operations-guide)/;
+  static demanding = /^test\/(cluster-faults\/|hosts\/operations-guide)/;
 
   override async sort(specifications: TestSpecification[]): Promise<TestSpecification[]> {
     const workers = Math.max(1, ...specifications.map(({ project }) => project.config.maxWorkers));

@@ -25,7 +25,7 @@ it.each([
   ['src/chat/pagination/wildcard.test.ts', 'unit', []],
   ['test/integration/durability.test.ts', 'system', ['build', 'strace']],
   ['test/browser/newcomers.test.ts', 'default', ['build', 'chromium']],
-  ['test/robustness/files.test.ts', 'default', ['build', 'etcd']],
+  ['test/cluster-faults/files.test.ts', 'default', ['build', 'etcd']],
   ['test/browser/webkit.test.ts', 'system', ['build', 'webkit']],
   ['src/storage/blobs/s3/s3-blobs.test.ts', 'system', ['minio']],
 ])('puts %s into the tier %s', (file, tier, needs) => {

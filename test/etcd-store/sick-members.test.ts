@@ -135,7 +135,7 @@ itLong(
     const [well, diverged] = [cluster.node(0), cluster.node(2)];
     const member = await memberOf(diverged);
     const { memberId } = await memberStatus(member, call);
-    // As the node does by itself: test/engine/divergence.test.ts.
+    // As the node does by itself: test/etcd-supervisor/divergence.test.ts.
     await noteDiverged(member, memberId, call);
     await diverged.kill();
     const said = await status(well);

@@ -6,6 +6,7 @@ import { writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { featureErrors } from './feature-rules.js';
 import { arrowErrors, importRules, layoutErrors, readTree } from './import-rules.js';
+import { spreadErrors } from './literal-spreads.js';
 import { olderScripts, uncheckedScripts } from './older-scripts.js';
 import { gateErrors } from './schema-gates.js';
 import { root } from './setup.js';
@@ -35,7 +36,7 @@ const typescriptRules = `
 `;
 const javascriptRules = `
   no-var prefer-const prefer-rest-params prefer-spread no-array-constructor no-unused-expressions
-  no-unused-vars no-useless-constructor no-empty-function
+  no-unused-vars no-useless-constructor no-empty-function no-duplicate-imports
 `;
 const words = (text) => text.trim().split(/\s+/);
 const everyFile = {
@@ -47,6 +48,7 @@ const everyFile = {
     // Also through types: whoever reads one file of a circle has to read them all.
     'import/no-cycle': ['error', { ignoreTypes: false }],
     'typescript/ban-ts-comment': ['error', { minimumDescriptionLength: 10 }],
+    'typescript/no-import-type-side-effects': 'error',
     'typescript/no-misused-spread': ['error', { allow: ['RowRange'] }],
     'typescript/restrict-plus-operands': [
       'error',
@@ -70,7 +72,8 @@ function restrict({ files, patterns }) {
 
 const tree = readTree(root);
 const config = {
-  plugins: [],
+  // The linter ignores `import/no-cycle` unless its plugin is on for all files.
+  plugins: ['import'],
   categories: { correctness: 'off' },
   ignorePatterns: [
     'dist/',
@@ -130,6 +133,7 @@ const errors = [
   ...layoutErrors(tree),
   ...featureErrors(root, tree),
   ...gateErrors(root, tree),
+  ...spreadErrors(root),
   ...uncheckedScripts(root),
 ];
 for (const error of errors) process.stderr.write(`${error}\n`);

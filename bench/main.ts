@@ -9,8 +9,7 @@ import { figures } from './figures.js';
 import { describeMachine } from './report/machine.js';
 import { figurePlot, overviewPlot } from './report/plots.js';
 import type { Row } from './report/row.js';
-import { figureText, machineText, reportText, rowText, verdict } from './report/text.js';
-import type { Measured } from './report/text.js';
+import { figureText, machineText, reportText, rowText, verdict, type Measured } from './report/text.js';
 import { root } from './root.js';
 import { Testbed, isSize, sizes } from './testbed/testbed.js';
 

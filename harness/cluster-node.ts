@@ -1,8 +1,7 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Host } from './bed/host.js';
-import { Server } from './server.js';
-import type { ServerSetup } from './server.js';
+import { Server, type ServerSetup } from './server.js';
 
 export type NodeSetup = ServerSetup & {
   /** Index in the cluster, from 0. */

@@ -14,8 +14,7 @@ import {
 } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import { crc32c } from '../src/storage/etcd-files/wal-records.js';
-import { readDatabaseLayout } from './disk/database-layout.js';
-import type { Range } from './disk/database-layout.js';
+import { readDatabaseLayout, type Range } from './disk/database-layout.js';
 import {
   decodeFields,
   encodeFields,
@@ -25,8 +24,8 @@ import {
   padded,
   readFrames,
   recordTypes,
+  type Frame,
 } from './disk/log-layout.js';
-import type { Frame } from './disk/log-layout.js';
 
 const sectorBytes = 512;
 const blockBytes = 4_096;

@@ -4,13 +4,11 @@ import { realpath } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { BedNetwork } from './bed/bed-network.js';
-import { failDisk } from './bed/faulty-disk.js';
-import type { DiskRule } from './bed/faulty-disk.js';
+import { failDisk, type DiskRule } from './bed/faulty-disk.js';
 import type { LinkLimit } from './bed/router.js';
 import type { ClusterNode } from './cluster-node.js';
 import type { Cluster } from './cluster.js';
-import { waysOf } from './network.js';
-import type { Network } from './network.js';
+import { waysOf, type Network } from './network.js';
 import { nameOf, processTree, signalTree } from './process-tree.js';
 
 /** Ends a fault. Returns the number of system calls, packets, time slices or processes that the fault affected. */

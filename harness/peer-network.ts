@@ -1,7 +1,5 @@
-import { connect, createServer } from 'node:net';
-import type { Server, Socket } from 'node:net';
-import { waysOf } from './network.js';
-import type { Network, Way } from './network.js';
+import { connect, createServer, type Server, type Socket } from 'node:net';
+import { waysOf, type Network, type Way } from './network.js';
 import type { NodeNetwork } from './node-network.js';
 import { Pipe } from './pipe.js';
 

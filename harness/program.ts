@@ -1,5 +1,4 @@
-import { spawn } from 'node:child_process';
-import type { ChildProcess, SendHandle, Serializable } from 'node:child_process';
+import { spawn, type ChildProcess, type SendHandle, type Serializable } from 'node:child_process';
 import { once } from 'node:events';
 import { eventually } from './deadline.js';
 import { cpuTime, processTree, signalTree } from './process-tree.js';

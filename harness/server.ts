@@ -3,8 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { metricsToken } from './metrics.js';
-import { Program } from './program.js';
-import type { ProgramSetup } from './program.js';
+import { Program, type ProgramSetup } from './program.js';
 
 export type ServerSetup = Pick<ProgramSetup, 'listens' | 'onLog' | 'patience'> & {
   /** bin/holdfast.js of the program that is started. */

@@ -1,9 +1,7 @@
 import { randomInt } from 'node:crypto';
 import { parseArgs } from 'node:util';
-import { clockKinds, damageKinds, faultKinds, partialKinds } from './faults/fault.js';
-import type { FaultKind } from './faults/fault.js';
-import { transports } from './history/transport-record.js';
-import type { Transport } from './history/transport-record.js';
+import { clockKinds, damageKinds, faultKinds, partialKinds, type FaultKind } from './faults/fault.js';
+import { transports, type Transport } from './history/transport-record.js';
 
 export type Options = {
   readonly minutes: number;

@@ -1,8 +1,7 @@
 // `npm run simulate` (docs/development/simulation.md).
 import './world/replace-globals.js';
 import { errorMessage } from '../src/platform/text/error-message.js';
-import { parseOptions, usage } from './options.js';
-import type { Options } from './options.js';
+import { parseOptions, usage, type Options } from './options.js';
 import { search } from './search.js';
 
 const print = (line: string): void => void process.stdout.write(`${line}\n`);

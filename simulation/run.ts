@@ -8,8 +8,7 @@ import { Environment } from './cluster/environment.js';
 import { SimulatedCluster } from './cluster/simulated-cluster.js';
 import type { FaultSource } from './faults/fault-source.js';
 import { audit } from './stage/audit.js';
-import { Stage } from './stage/stage.js';
-import type { Scenario } from './stage/stage.js';
+import { Stage, type Scenario } from './stage/stage.js';
 import type { Trace } from './world/trace.js';
 import { world } from './world/world.js';
 

@@ -1,6 +1,5 @@
 import type { Options } from './options.js';
-import { pointsOf, storyTrial, trialOf } from './trials.js';
-import type { Trial } from './trials.js';
+import { pointsOf, storyTrial, trialOf, type Trial } from './trials.js';
 import { Trace } from './world/trace.js';
 
 /** Runs trials, and prints the first case of each finding. Returns whether there was none. */

@@ -1,8 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
-import { build, defineConfig } from 'vite';
-import type { Plugin, Rolldown } from 'vite';
+import { build, defineConfig, type Plugin, type Rolldown } from 'vite';
 import { licencesOf } from '../scripts/licences.js';
 import { themeFallbacks } from './theme-fallbacks.js';
 

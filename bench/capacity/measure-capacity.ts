@@ -14,12 +14,9 @@ import { EtcdStore } from '../../src/storage/etcd/etcd-store.js';
 import type { Store } from '../../src/storage/kv/store.js';
 import { LmdbStore } from '../../src/storage/lmdb/lmdb-store.js';
 import { copyRows } from './copy-rows.js';
-import { allAtOnce } from './pace.js';
-import type { Pace } from './pace.js';
-import { noRows, rowCensus } from './row-census.js';
-import type { RowCount } from './row-census.js';
-import { Team } from './team.js';
-import type { Shape } from './team.js';
+import { allAtOnce, type Pace } from './pace.js';
+import { noRows, rowCensus, type RowCount } from './row-census.js';
+import { Team, type Shape } from './team.js';
 import { Row } from '../report/row.js';
 import type { Size } from '../testbed/testbed.js';
 

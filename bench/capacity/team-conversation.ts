@@ -5,8 +5,7 @@ import type { Chat } from '../../src/features/create-chat.js';
 import { turn } from '../testbed/turn.js';
 import { wordAt } from '../testbed/words.js';
 import type { Pace } from './pace.js';
-import { downloadHash, upload } from './team-files.js';
-import type { TeamFile } from './team-files.js';
+import { downloadHash, upload, type TeamFile } from './team-files.js';
 
 /** Shares of all messages. `late`: of reactions and threads, those that concern a message of any age. */
 export const mix = {

@@ -3,8 +3,7 @@ import type { Caller } from '../../src/chat/context/types.js';
 import { systemRandom } from '../../src/client/async/random.js';
 import { inOrder } from '../../src/data/store-io/in-order.js';
 import type { Chat } from '../../src/features/create-chat.js';
-import { noPictures } from '../../src/features/messaging/files/pictures.js';
-import type { Pictures } from '../../src/features/messaging/files/pictures.js';
+import { noPictures, type Pictures } from '../../src/features/messaging/files/pictures.js';
 import { wordAt } from '../testbed/words.js';
 import type { Pace } from './pace.js';
 

@@ -3,10 +3,8 @@ import type { Store } from '../../src/storage/kv/store.js';
 import { Filler, patiently } from '../testbed/fill.js';
 import { numbers } from '../testbed/texts.js';
 import { turn } from '../testbed/turn.js';
-import { allAtOnce } from './pace.js';
-import type { Pace } from './pace.js';
-import { mix, TeamConversation } from './team-conversation.js';
-import type { Tally } from './team-conversation.js';
+import { allAtOnce, type Pace } from './pace.js';
+import { mix, TeamConversation, type Tally } from './team-conversation.js';
 import { picturesByName } from './team-files.js';
 
 const day = 86_400_000;

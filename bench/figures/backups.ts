@@ -2,8 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Figure } from '../figure.js';
 import { Row } from '../report/row.js';
 import { median, quantile } from '../report/statistics.js';
-import { BackedUpService } from '../testbed/backed-up-service.js';
-import type { MeasuredBackup } from '../testbed/backed-up-service.js';
+import { BackedUpService, type MeasuredBackup } from '../testbed/backed-up-service.js';
 import type { Testbed } from '../testbed/testbed.js';
 
 /** Milliseconds between the starts of two sends. */

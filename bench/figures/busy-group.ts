@@ -5,8 +5,7 @@ import { EtcdMembers } from '../floors/etcd-members.js';
 import { failureRows } from '../report/failure-rows.js';
 import { Row } from '../report/row.js';
 import { median, quantile } from '../report/statistics.js';
-import { BusyGroup, people } from '../testbed/busy-group.js';
-import type { BusyRound } from '../testbed/busy-group.js';
+import { BusyGroup, people, type BusyRound } from '../testbed/busy-group.js';
 import { MeasuredCluster } from '../testbed/cluster.js';
 import { turn } from '../testbed/turn.js';
 

@@ -5,8 +5,7 @@ import type { Figure } from '../figure.js';
 import { Row } from '../report/row.js';
 import { median } from '../report/statistics.js';
 import { Filler } from '../testbed/fill.js';
-import { conversations } from '../testbed/filled-folder.js';
-import type { FilledFolder } from '../testbed/filled-folder.js';
+import { conversations, type FilledFolder } from '../testbed/filled-folder.js';
 import { callTimes } from '../testbed/rate.js';
 import { turn } from '../testbed/turn.js';
 

@@ -20,8 +20,7 @@ import { grpcFileTransfer } from '../../src/client/files/grpc-file-transfer.js';
 import { CertificateFolder } from '../../src/cluster/certs/certificate-folder.js';
 import type { Figure, FigureOptions } from '../figure.js';
 import { Row } from '../report/row.js';
-import { packetPath } from '../testbed/delayed-path.js';
-import type { DelayedPath } from '../testbed/delayed-path.js';
+import { packetPath, type DelayedPath } from '../testbed/delayed-path.js';
 import { stopProgram } from '../testbed/node-program.js';
 import { measured } from '../testbed/server.js';
 

@@ -1,23 +1,24 @@
 // The CPU time of the busy hour, against the last release. Only one service runs at a time, and the other is suspended.
 import { signalTree } from '../../harness/process-tree.js';
-import { chooseCases } from '../figure.js';
-import type { Figure, FigureOptions } from '../figure.js';
+import { chooseCases, type Figure, type FigureOptions } from '../figure.js';
 import { untilIndexed } from '../load/indexed.js';
-import { cpuPer, describeMemory, residentMemory, startCpuMeter, usageOf } from '../load/usage.js';
-import type { CpuSpent } from '../load/usage.js';
+import {
+  cpuPer,
+  describeMemory,
+  residentMemory,
+  startCpuMeter,
+  usageOf,
+  type CpuSpent,
+} from '../load/usage.js';
 import { Row, limits } from '../report/row.js';
 import { number } from '../report/text.js';
 import { root } from '../root.js';
-import { startTrafficMeter } from '../sizing/cluster-traffic.js';
-import type { Traffic } from '../sizing/cluster-traffic.js';
-import { describeTally, progress } from '../sizing/measure-sizing.js';
-import type { Service } from '../sizing/measure-sizing.js';
-import { hourly } from '../sizing/mix.js';
-import type { Action } from '../sizing/mix.js';
+import { startTrafficMeter, type Traffic } from '../sizing/cluster-traffic.js';
+import { describeTally, progress, type Service } from '../sizing/measure-sizing.js';
+import { hourly, type Action } from '../sizing/mix.js';
 import { OpenLoad } from '../sizing/open-load.js';
 import type { Member } from '../sizing/organisation.js';
-import { withCluster, withSingleServer } from '../sizing/services.js';
-import type { Version } from '../sizing/services.js';
+import { withCluster, withSingleServer, type Version } from '../sizing/services.js';
 import { Tally } from '../sizing/tally.js';
 import { MeasuredCluster } from '../testbed/cluster.js';
 import { previousRelease, releasedProgram } from '../testbed/release.js';

@@ -2,8 +2,7 @@
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { waysOf } from '../../harness/network.js';
-import { chooseCases } from '../figure.js';
-import type { Figure } from '../figure.js';
+import { chooseCases, type Figure } from '../figure.js';
 import { Row, limits } from '../report/row.js';
 import { median } from '../report/statistics.js';
 import { number } from '../report/text.js';

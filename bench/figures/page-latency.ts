@@ -1,16 +1,14 @@
 // From an alert's request to the push service's: against the last release, behind invitations, and without a way out.
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
-import { createServer } from 'node:net';
-import type { AddressInfo } from 'node:net';
+import { createServer, type AddressInfo } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { BedNetwork } from '../../harness/bed/bed-network.js';
 import { eventually } from '../../harness/deadline.js';
 import { noLimits } from '../../harness/no-limits.js';
 import { PushService } from '../../harness/push-service.js';
-import { chooseCases } from '../figure.js';
-import type { Figure } from '../figure.js';
+import { chooseCases, type Figure } from '../figure.js';
 import { Row, limits } from '../report/row.js';
 import { median } from '../report/statistics.js';
 import { root } from '../root.js';

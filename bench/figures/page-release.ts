@@ -6,8 +6,7 @@ import { root } from '../root.js';
 import { MeasuredPage } from '../testbed/page.js';
 import { lastRelease, releasedProgram } from '../testbed/release.js';
 import { measured, startServer } from '../testbed/server.js';
-import { fillTeamWorkspace } from '../testbed/team-workspace.js';
-import type { BusyChannel } from '../testbed/team-workspace.js';
+import { fillTeamWorkspace, type BusyChannel } from '../testbed/team-workspace.js';
 import { turn } from '../testbed/turn.js';
 
 const messageRow = '[data-row="message"]';

@@ -2,14 +2,17 @@
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { eventually } from '../../harness/deadline.js';
-import { partialFaultNames, partialFaults, slowDiskFaults } from '../../harness/partial-faults.js';
-import type { Heal, PartialFaultName } from '../../harness/partial-faults.js';
+import {
+  partialFaultNames,
+  partialFaults,
+  slowDiskFaults,
+  type Heal,
+  type PartialFaultName,
+} from '../../harness/partial-faults.js';
 import type { Pushed } from '../../harness/push-service.js';
-import { chooseCases } from '../figure.js';
-import type { Figure } from '../figure.js';
+import { chooseCases, type Figure } from '../figure.js';
 import { usageOf } from '../load/usage.js';
-import { durations, firstRecovered } from '../report/recovery.js';
-import type { Probe } from '../report/recovery.js';
+import { durations, firstRecovered, type Probe } from '../report/recovery.js';
 import { Row, limits } from '../report/row.js';
 import { median } from '../report/statistics.js';
 import { number } from '../report/text.js';

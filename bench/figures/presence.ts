@@ -4,8 +4,7 @@
 import { createClient } from '@connectrpc/connect';
 import { Http2SessionManager, createGrpcTransport } from '@connectrpc/connect-node';
 import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
-import { Client, credentials } from '@grpc/grpc-js';
-import type { Metadata } from '@grpc/grpc-js';
+import { Client, credentials, type Metadata } from '@grpc/grpc-js';
 import { ConversationKind } from '../../src/api/holdfast/v1/conversation_pb.js';
 import {
   MessageService,
@@ -21,8 +20,7 @@ import { median } from '../report/statistics.js';
 import { call, messageTo, send, withToken } from '../testbed/api.js';
 import type { MeasuredCluster } from '../testbed/cluster.js';
 import { cpuTimes } from '../testbed/cpu-time.js';
-import { Filler } from '../testbed/fill.js';
-import type { Login } from '../testbed/fill.js';
+import { Filler, type Login } from '../testbed/fill.js';
 import { openLoop } from '../testbed/rate.js';
 import { Subscribers } from '../testbed/subscribers.js';
 import { turn } from '../testbed/turn.js';

@@ -1,8 +1,7 @@
 // The rate of sends, relative to the rate of an empty method on the same server: a health check with the same
 // credentials over the same connections. Each round measures the floor before and after the sends, so a
 // machine that slows down affects both.
-import { Client, credentials } from '@grpc/grpc-js';
-import type { Metadata } from '@grpc/grpc-js';
+import { Client, credentials, type Metadata } from '@grpc/grpc-js';
 import type { Figure } from '../figure.js';
 import { Row } from '../report/row.js';
 import { call, join, messageTo, send } from '../testbed/api.js';

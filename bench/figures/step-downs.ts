@@ -1,8 +1,7 @@
 // Checks that no node is blamed, and the leader stays, while all nodes are equally slow.
 import { join } from 'node:path';
 import { partialFaults } from '../../harness/partial-faults.js';
-import { chooseCases } from '../figure.js';
-import type { Figure } from '../figure.js';
+import { chooseCases, type Figure } from '../figure.js';
 import { Row } from '../report/row.js';
 import { unfitNodes, withFaultyCluster } from '../testbed/faulty-cluster.js';
 import { People } from '../testbed/people.js';

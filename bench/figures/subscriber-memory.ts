@@ -4,11 +4,9 @@
 // all of them, so the memory of the program itself does not count.
 import type { Figure } from '../figure.js';
 import { Row } from '../report/row.js';
-import { memoryOf, startFloor } from '../testbed/node-program.js';
-import type { Listening } from '../testbed/node-program.js';
+import { memoryOf, startFloor, type Listening } from '../testbed/node-program.js';
 import { startServer } from '../testbed/server.js';
-import { Subscribers } from '../testbed/subscribers.js';
-import type { SubscriberTransport } from '../testbed/subscribers.js';
+import { Subscribers, type SubscriberTransport } from '../testbed/subscribers.js';
 
 export const subscriberMemory: Figure = {
   id: 'subscriber-memory',

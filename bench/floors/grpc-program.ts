@@ -1,10 +1,8 @@
 // A bare grpc-js server with the options of the real one. Its only method sends one message and keeps the
 // stream open. After the message { bytes } over the channel of node:child_process, it sends a message of this
 // size to every stream.
-import { createServer } from 'node:net';
-import type { AddressInfo } from 'node:net';
-import { Server, ServerCredentials } from '@grpc/grpc-js';
-import type { ServerWritableStream } from '@grpc/grpc-js';
+import { createServer, type AddressInfo } from 'node:net';
+import { Server, ServerCredentials, type ServerWritableStream } from '@grpc/grpc-js';
 
 type Call = ServerWritableStream<Buffer, Buffer>;
 

@@ -1,7 +1,6 @@
 // A bare server of the library `ws`. It answers each frame with one frame, and keeps the connection open.
 import type { AddressInfo } from 'node:net';
-import { WebSocketServer } from 'ws';
-import type { WebSocket } from 'ws';
+import { WebSocketServer, type WebSocket } from 'ws';
 
 // Has the size of the first heartbeat, and ends like an ExchangeResponse with `more`.
 const message = Buffer.alloc(80, Buffer.of(0x20, 1));

@@ -1,6 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Row } from '../report/row.js';
-import type { Aim } from '../report/row.js';
+import { Row, type Aim } from '../report/row.js';
 import { number } from '../report/text.js';
 import { cpuPer, startCpuMeter } from './usage.js';
 

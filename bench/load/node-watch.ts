@@ -7,8 +7,7 @@ import { number } from '../report/text.js';
 import { progress } from '../sizing/measure-sizing.js';
 import type { Pairs } from './pairs.js';
 import { watchStallCauses } from './stall-causes.js';
-import { cpuPer, describeMemory, residentMemory, startCpuMeter, usageOf } from './usage.js';
-import type { Usage } from './usage.js';
+import { cpuPer, describeMemory, residentMemory, startCpuMeter, usageOf, type Usage } from './usage.js';
 
 /** Milliseconds. */
 const sampleInterval = 500;

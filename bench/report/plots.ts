@@ -1,8 +1,7 @@
 // Draws the results: one plot with all ratios and their aims, and one for each figure with all rounds.
 import { scaleLinear, scaleLog, scalePoint } from 'd3-scale';
 import { bottomAxis, circle, colors, document, leftAxis, line, text } from './svg.js';
-import { aimText, number } from './text.js';
-import type { Measured } from './text.js';
+import { aimText, number, type Measured } from './text.js';
 import type { Round, RowSummary } from './row.js';
 
 const width = 900;

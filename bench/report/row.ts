@@ -1,6 +1,5 @@
 // One result of the benchmark: a figure, its floor, and its aims.
-import { spread } from './statistics.js';
-import type { Spread } from './statistics.js';
+import { spread, type Spread } from './statistics.js';
 
 /** A goal for the ratio of figure and floor, or for the figure itself if there is no floor. */
 export type Aim = {

@@ -1,10 +1,8 @@
 // Bisects the number of people, then doubles the rates of the largest number that was carried, and halves them again.
 import { heldMemory } from '../../harness/process-tree.js';
-import { Row } from '../report/row.js';
-import type { Aim } from '../report/row.js';
+import { Row, type Aim } from '../report/row.js';
 import { quantile } from '../report/statistics.js';
-import { cpuTimes } from '../testbed/cpu-time.js';
-import type { CpuTimes } from '../testbed/cpu-time.js';
+import { cpuTimes, type CpuTimes } from '../testbed/cpu-time.js';
 import { PeakMemory } from '../testbed/peak-memory.js';
 import { departmentSize, goal } from './mix.js';
 import { OpenLoad } from './open-load.js';

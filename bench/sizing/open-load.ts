@@ -4,11 +4,9 @@ import { Refused } from '../testbed/exchange-client.js';
 import { inTurns } from '../testbed/fill.js';
 import { numbers, textOf } from '../testbed/texts.js';
 import { turn } from '../testbed/turn.js';
-import { hourly, shares, weighted } from './mix.js';
-import type { Action } from './mix.js';
+import { hourly, shares, weighted, type Action } from './mix.js';
 import type { Member } from './organisation.js';
-import { Person } from './person.js';
-import type { Seat } from './person.js';
+import { Person, type Seat } from './person.js';
 import { Tally } from './tally.js';
 
 const actions = Object.keys(hourly) as Action[];

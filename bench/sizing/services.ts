@@ -7,10 +7,8 @@ import { LmdbStore } from '../../src/storage/lmdb/lmdb-store.js';
 import { EtcdMembers } from '../floors/etcd-members.js';
 import type { MeasuredCluster } from '../testbed/cluster.js';
 import { startServer } from '../testbed/server.js';
-import { progress } from './measure-sizing.js';
-import type { Service } from './measure-sizing.js';
-import { fillOrganisation } from './organisation.js';
-import type { Member } from './organisation.js';
+import { progress, type Service } from './measure-sizing.js';
+import { fillOrganisation, type Member } from './organisation.js';
 
 type Use<T> = (members: readonly Member[], service: Service) => Promise<T>;
 

@@ -1,5 +1,4 @@
-import { createClient } from '@connectrpc/connect';
-import type { CallOptions } from '@connectrpc/connect';
+import { createClient, type CallOptions } from '@connectrpc/connect';
 import { Http2SessionManager, createGrpcTransport } from '@connectrpc/connect-node';
 import type { PushDevice, PushService as MockPushService } from '../../harness/push-service.js';
 import { AccountService } from '../../src/api/holdfast/v1/account_pb.js';

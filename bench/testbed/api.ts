@@ -1,8 +1,6 @@
 // Calls methods of the API with minimal work in the client: requests and answers stay encoded.
-import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
-import type { DescMessage, MessageInitShape } from '@bufbuild/protobuf';
-import { Metadata, status } from '@grpc/grpc-js';
-import type { Client, ServiceError } from '@grpc/grpc-js';
+import { create, fromBinary, toBinary, type DescMessage, type MessageInitShape } from '@bufbuild/protobuf';
+import { Metadata, status, type Client, type ServiceError } from '@grpc/grpc-js';
 import { CreateAccountRequestSchema } from '../../src/api/holdfast/v1/account_pb.js';
 import { SendMessageRequestSchema } from '../../src/api/holdfast/v1/message_pb.js';
 import { LoginRequestSchema, LoginResponseSchema } from '../../src/api/holdfast/v1/session_pb.js';

@@ -1,8 +1,7 @@
 // One group in which everybody is subscribed, writes at a fixed rate, and marks as read.
 import { once } from 'node:events';
 import { fromBinary } from '@bufbuild/protobuf';
-import { Client, credentials } from '@grpc/grpc-js';
-import type { ClientReadableStream, Metadata } from '@grpc/grpc-js';
+import { Client, credentials, type ClientReadableStream, type Metadata } from '@grpc/grpc-js';
 import type { ClusterNode } from '../../harness/cluster-node.js';
 import { eventually } from '../../harness/deadline.js';
 import { countOutcomes } from '../../harness/metrics.js';
@@ -12,8 +11,11 @@ import {
   CreateGroupResponseSchema,
   MarkReadRequestSchema,
 } from '../../src/api/holdfast/v1/conversation_pb.js';
-import { SubscribeRequestSchema, SubscribeResponseSchema } from '../../src/api/holdfast/v1/message_pb.js';
-import type { SubscribeResponse } from '../../src/api/holdfast/v1/message_pb.js';
+import {
+  SubscribeRequestSchema,
+  SubscribeResponseSchema,
+  type SubscribeResponse,
+} from '../../src/api/holdfast/v1/message_pb.js';
 import { call, encode, join, messageIn, send } from './api.js';
 import type { MeasuredCluster } from './cluster.js';
 import { coresBusy, cpuTimes } from './cpu-time.js';

@@ -1,10 +1,8 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { placeOnHosts } from '../../harness/bed/place-on-hosts.js';
-import type { HostsSetup } from '../../harness/bed/place-on-hosts.js';
-import { ClusterNode } from '../../harness/cluster-node.js';
-import type { NodeSetup } from '../../harness/cluster-node.js';
+import { placeOnHosts, type HostsSetup } from '../../harness/bed/place-on-hosts.js';
+import { ClusterNode, type NodeSetup } from '../../harness/cluster-node.js';
 import { Cluster, placeNodes } from '../../harness/cluster.js';
 import type { Network } from '../../harness/network.js';
 import { noLimits } from '../../harness/no-limits.js';

@@ -1,6 +1,5 @@
 // One person's connection, over any of the transports.
-import { Client, credentials } from '@grpc/grpc-js';
-import type { Metadata } from '@grpc/grpc-js';
+import { Client, credentials, type Metadata } from '@grpc/grpc-js';
 import { call } from './api.js';
 import { ExchangeClient } from './exchange-client.js';
 

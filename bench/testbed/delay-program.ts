@@ -1,7 +1,6 @@
 // A TCP relay on this machine that delays each direction. Arguments: the target's port, and the delay in milliseconds.
 // It reads without limit, so HTTP/1.1 meets neither a TCP window nor slow start.
-import { connect, createServer } from 'node:net';
-import type { AddressInfo, Socket } from 'node:net';
+import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 
 const [port = 0, delay = 0] = process.argv.slice(2).map(Number);
 const host = '127.0.0.1';

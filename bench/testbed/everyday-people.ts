@@ -1,11 +1,9 @@
 // People with normal habits: each has a connection and a subscription, and sends one message at a time.
-import { Client, credentials, status } from '@grpc/grpc-js';
-import type { Metadata } from '@grpc/grpc-js';
+import { Client, credentials, status, type Metadata } from '@grpc/grpc-js';
 import { eventually } from '../../harness/deadline.js';
 import { SubscribeResponseSchema } from '../../src/api/holdfast/v1/message_pb.js';
 import { join, messageTo, withId } from './api.js';
-import { connect } from './connection.js';
-import type { Connection, Ports, Transport } from './connection.js';
+import { connect, type Connection, type Ports, type Transport } from './connection.js';
 import { turn } from './turn.js';
 
 const messageTag = SubscribeResponseSchema.field.message.number * 8 + 2;

@@ -2,8 +2,11 @@
 import { once } from 'node:events';
 import { Client, Metadata, credentials } from '@grpc/grpc-js';
 import { WebSocket } from 'ws';
-import { ExchangeRequestSchema, ExchangeResponseSchema } from '../../src/api/holdfast/v1/stream_pb.js';
-import type { ExchangeError } from '../../src/api/holdfast/v1/stream_pb.js';
+import {
+  ExchangeRequestSchema,
+  ExchangeResponseSchema,
+  type ExchangeError,
+} from '../../src/api/holdfast/v1/stream_pb.js';
 import { decodeBinary, encodeBinary } from '../../src/platform/protobuf/binary.js';
 
 const path = '/holdfast.v1.StreamService/Exchange';

@@ -4,8 +4,7 @@ import { noLimits } from '../../harness/no-limits.js';
 import { nodeFlags } from '../../src/cluster/launcher/node-flags.js';
 import { EtcdMembers } from '../floors/etcd-members.js';
 import { root } from '../root.js';
-import { MeasuredCluster } from './cluster.js';
-import type { Hosts } from './cluster.js';
+import { MeasuredCluster, type Hosts } from './cluster.js';
 
 /** Runs `use` with five new nodes on hosts. Their logs go to `node.log`, and finally to the folder `logs`, if there is one. */
 export async function withFaultyCluster<T>(

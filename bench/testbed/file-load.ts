@@ -1,6 +1,5 @@
 // Uploads and downloads files over the web port, with little work in the client.
-import { request } from 'node:http';
-import type { IncomingMessage, OutgoingHttpHeaders } from 'node:http';
+import { request, type IncomingMessage, type OutgoingHttpHeaders } from 'node:http';
 
 /** What is sent, again and again. Random, so that nothing can compress it. */
 const chunkBytes = 262_144;

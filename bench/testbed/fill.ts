@@ -3,8 +3,7 @@
 import { randomBytes } from 'node:crypto';
 import type { PasswordHasher } from '../../src/chat/context/password-hasher.js';
 import type { Caller, Target } from '../../src/chat/context/types.js';
-import { createChat } from '../../src/features/create-chat.js';
-import type { Chat, ChatOptions } from '../../src/features/create-chat.js';
+import { createChat, type Chat, type ChatOptions } from '../../src/features/create-chat.js';
 import { ChatError } from '../../src/chat/errors/chat-error.js';
 import type { CreateGroupRequest } from '../../src/chat/groups/groups.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';

@@ -7,8 +7,7 @@ import { blockOf, noSenders, senderBlock, withSender } from '../../src/chat/tabl
 import { systemRandom } from '../../src/client/async/random.js';
 import { StoreError } from '../../src/storage/kv/store-error.js';
 import type { Put, Store } from '../../src/storage/kv/store.js';
-import { Client, credentials } from '@grpc/grpc-js';
-import type { Metadata } from '@grpc/grpc-js';
+import { Client, credentials, type Metadata } from '@grpc/grpc-js';
 import { packTables } from '../../src/chat/packs/pack-tables.js';
 import { readRow } from '../../src/chat/store-access/read-rows.js';
 import { tables } from '../../src/chat/tables/tables.js';

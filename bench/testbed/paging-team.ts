@@ -1,12 +1,10 @@
 import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { createClient } from '@connectrpc/connect';
-import type { CallOptions, Transport } from '@connectrpc/connect';
+import { createClient, type CallOptions, type Transport } from '@connectrpc/connect';
 import { Http2SessionManager, createGrpcTransport } from '@connectrpc/connect-node';
 import type { ClusterNode } from '../../harness/cluster-node.js';
 import { eventually } from '../../harness/deadline.js';
-import { PushService as MockPushService } from '../../harness/push-service.js';
-import type { PushDevice } from '../../harness/push-service.js';
+import { PushService as MockPushService, type PushDevice } from '../../harness/push-service.js';
 import { AccountService } from '../../src/api/holdfast/v1/account_pb.js';
 import { MessageService } from '../../src/api/holdfast/v1/message_pb.js';
 import { PushService } from '../../src/api/holdfast/v1/push_pb.js';

@@ -1,9 +1,7 @@
 // People who write to each other on a cluster, and clients of its etcd members.
-import { Client, credentials } from '@grpc/grpc-js';
-import type { Metadata } from '@grpc/grpc-js';
+import { Client, credentials, type Metadata } from '@grpc/grpc-js';
 import { EtcdMembers } from '../floors/etcd-members.js';
-import { call, join, messageTo, send } from './api.js';
-import type { Sent } from './api.js';
+import { call, join, messageTo, send, type Sent } from './api.js';
 import type { MeasuredCluster } from './cluster.js';
 import { closedLoop } from './rate.js';
 import { turn } from './turn.js';

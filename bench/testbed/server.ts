@@ -5,8 +5,7 @@ import { join } from 'node:path';
 import { noLimits } from '../../harness/no-limits.js';
 import { Server } from '../../harness/server.js';
 import { root } from '../root.js';
-import { measuredFlags, showLog, stopProgram } from './node-program.js';
-import type { Listening } from './node-program.js';
+import { measuredFlags, showLog, stopProgram, type Listening } from './node-program.js';
 
 /** Common settings of all measured servers and nodes. */
 export const measured = {

@@ -1,6 +1,5 @@
 import { once } from 'node:events';
-import { createServer } from 'node:http2';
-import type { ServerHttp2Stream } from 'node:http2';
+import { createServer, type ServerHttp2Stream } from 'node:http2';
 import type { AddressInfo } from 'node:net';
 import { afterEach, expect, it } from 'vitest';
 import { Subscribers } from './subscribers.js';

@@ -1,7 +1,6 @@
 // Servers and data that several figures share because they take long to create. Each is created on its first
 // use.
-import { MeasuredCluster } from './cluster.js';
-import type { Hosts } from './cluster.js';
+import { MeasuredCluster, type Hosts } from './cluster.js';
 import { FilledCluster } from './filled-cluster.js';
 import { FilledFolder } from './filled-folder.js';
 import { FolderOfPeople } from './folder-of-people.js';

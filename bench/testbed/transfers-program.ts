@@ -1,8 +1,7 @@
 // Many uploads and downloads at the same time, in a process of their own, so that they do not delay what the benchmark measures
 // meanwhile.
 import { randomBytes } from 'node:crypto';
-import { chunkOf, downloadFile, uploadFile } from './file-load.js';
-import type { Person } from './file-load.js';
+import { chunkOf, downloadFile, uploadFile, type Person } from './file-load.js';
 
 /** Each person uploads a file of this size, and the first one reads this file as many times. */
 export type ManyTransfers = {

@@ -2,11 +2,9 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { cpuTime } from '../process-tree.js';
-import { Host } from './host.js';
-import type { HostOptions } from './host.js';
+import { Host, type HostOptions } from './host.js';
 import { whyNoBed } from './requirements.js';
-import { Router } from './router.js';
-import type { BlockMode, LinkLimit } from './router.js';
+import { Router, type BlockMode, type LinkLimit } from './router.js';
 
 /**
  * Separate machines on this one, in a network with no way out (docs/development/test-bed.md). Changes of links are in force when

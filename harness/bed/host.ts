@@ -1,16 +1,14 @@
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { cp, mkdir, rename, rm, writeFile } from 'node:fs/promises';
-import { createServer } from 'node:net';
-import type { AddressInfo, Server } from 'node:net';
+import { createServer, type AddressInfo, type Server } from 'node:net';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { eventually } from '../deadline.js';
 import { Program } from '../program.js';
 import { LineProcess } from './line-process.js';
 import { findLibfaketime } from './requirements.js';
-import { routerAddress } from './router.js';
-import type { Router } from './router.js';
+import { routerAddress, type Router } from './router.js';
 
 export type HostOptions = {
   /** Existing folders, such as /var/lib, that the host has for itself and that begin empty. /etc is always its own. */

@@ -1,8 +1,6 @@
 import type { Call, History } from '../history/history.js';
-import { fold, nameModel } from './account-model.js';
-import type { NameOperation } from './account-model.js';
-import { checkLinearizable } from './consistency/linearizability.js';
-import type { Timed } from './consistency/linearizability.js';
+import { fold, nameModel, type NameOperation } from './account-model.js';
+import { checkLinearizable, type Timed } from './consistency/linearizability.js';
 import { listingsOf } from './consistency/listing.js';
 import type { Findings } from './violation.js';
 

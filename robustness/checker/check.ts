@@ -1,8 +1,7 @@
 import type { History } from '../history/history.js';
 import { checkAccounts } from './accounts.js';
 import { checkAdministration } from './administration.js';
-import { checkAssumptions, longRound } from './assumptions.js';
-import type { Expected } from './assumptions.js';
+import { checkAssumptions, longRound, type Expected } from './assumptions.js';
 import { checkAvailability } from './availability.js';
 import { checkChanges } from './changes/changes.js';
 import { checkClocks } from './clocks.js';

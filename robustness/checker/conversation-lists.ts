@@ -1,6 +1,5 @@
 import type { SeenConversation } from '../history/record.js';
-import { listingsOf } from './consistency/listing.js';
-import type { Listing } from './consistency/listing.js';
+import { listingsOf, type Listing } from './consistency/listing.js';
 import type { Conversation } from './conversations.js';
 import type { Facts } from './facts.js';
 import type { Findings } from './violation.js';

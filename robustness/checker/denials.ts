@@ -1,6 +1,5 @@
 import type { Call } from '../history/history.js';
-import { sendingKey, sendingsOf } from './conversations.js';
-import type { Conversation, Sending } from './conversations.js';
+import { sendingKey, sendingsOf, type Conversation, type Sending } from './conversations.js';
 import type { Facts } from './facts.js';
 import type { Findings } from './violation.js';
 

@@ -1,5 +1,4 @@
-import { checkLinearizable } from './consistency/linearizability.js';
-import type { Model, Timed } from './consistency/linearizability.js';
+import { checkLinearizable, type Model, type Timed } from './consistency/linearizability.js';
 import type { Conversation } from './conversations.js';
 import type { Facts } from './facts.js';
 import type { Findings } from './violation.js';

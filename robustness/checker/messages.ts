@@ -1,7 +1,6 @@
 import type { History } from '../history/history.js';
 import { listingsOf } from './consistency/listing.js';
-import { sendingKey, unseenOf } from './conversations.js';
-import type { Conversation, Entry } from './conversations.js';
+import { sendingKey, unseenOf, type Conversation, type Entry } from './conversations.js';
 import type { Findings } from './violation.js';
 
 /**

@@ -1,7 +1,6 @@
 import type { FoundTexts } from '../history/search-record.js';
 import type { Call, History } from '../history/history.js';
-import { learn } from './facts.js';
-import type { Deed } from './facts.js';
+import { learn, type Deed } from './facts.js';
 import type { Findings, Violation } from './violation.js';
 
 type Place = 'alone' | 'group';

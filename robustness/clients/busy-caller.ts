@@ -1,5 +1,4 @@
-import { ConversationService } from '../../src/api/holdfast/v1/conversation_pb.js';
-import type { Message } from '../../src/api/holdfast/v1/conversation_pb.js';
+import { ConversationService, type Message } from '../../src/api/holdfast/v1/conversation_pb.js';
 import { MessageService } from '../../src/api/holdfast/v1/message_pb.js';
 import type { BusyRequest } from '../history/busy-record.js';
 import type { Login, Way } from './caller.js';

@@ -1,8 +1,7 @@
 import type { Message } from '../../src/api/holdfast/v1/conversation_pb.js';
 import { MessageService } from '../../src/api/holdfast/v1/message_pb.js';
 import type { ChangeRequest, SeenState } from '../history/change-record.js';
-import { targetOf } from './caller.js';
-import type { Login, Way } from './caller.js';
+import { targetOf, type Login, type Way } from './caller.js';
 import type { Recorder } from './recorder.js';
 
 export type Place = { readonly conversation: string; readonly seq: number };

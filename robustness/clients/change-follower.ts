@@ -2,8 +2,7 @@ import { ConversationKind } from '../../src/api/holdfast/v1/conversation_pb.js';
 import type { SubscribeResponse } from '../../src/api/holdfast/v1/message_pb.js';
 import type { StreamEvent } from '../history/record.js';
 import { seenState } from './change-caller.js';
-import { Follower, lastText } from './follower.js';
-import type { Beginning, FollowerParts } from './follower.js';
+import { Follower, lastText, type Beginning, type FollowerParts } from './follower.js';
 
 /**
  * Keeps a copy of conversations in which messages change. Begins with their first messages, and resumes with

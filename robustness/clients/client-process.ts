@@ -1,8 +1,7 @@
 // One of several processes with clients. The run starts it and sends it orders as messages.
 import { Random } from '../random.js';
 import { HistoryWriter } from '../history/history-writer.js';
-import { Crowd } from './crowd.js';
-import type { CrowdSetup } from './crowd.js';
+import { Crowd, type CrowdSetup } from './crowd.js';
 
 /**
  * An order to the process. `calm`: stop all clients except followers. `finish`: stop the followers once they

@@ -1,8 +1,7 @@
 import type { HistoryWriter } from '../history/history-writer.js';
 import type { Transport } from '../history/transport-record.js';
 import type { Random } from '../random.js';
-import { NodeConnection } from './node-connection.js';
-import type { NodeAddresses } from './node-connection.js';
+import { NodeConnection, type NodeAddresses } from './node-connection.js';
 
 /** The connections of a process to all nodes, one for each transport. */
 export class Connections {

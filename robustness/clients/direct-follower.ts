@@ -1,8 +1,7 @@
 import type { SubscribeResponse } from '../../src/api/holdfast/v1/message_pb.js';
 import type { StreamEvent } from '../history/record.js';
 import type { Login } from './caller.js';
-import { Follower, lastText } from './follower.js';
-import type { Beginning } from './follower.js';
+import { Follower, lastText, type Beginning } from './follower.js';
 import { seenEvent } from './seen.js';
 
 /** Follows direct conversations, and resumes with a token or with cursors. */

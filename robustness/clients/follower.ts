@@ -1,6 +1,9 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
-import { MessageService } from '../../src/api/holdfast/v1/message_pb.js';
-import type { SubscribeRequestSchema, SubscribeResponse } from '../../src/api/holdfast/v1/message_pb.js';
+import {
+  MessageService,
+  type SubscribeRequestSchema,
+  type SubscribeResponse,
+} from '../../src/api/holdfast/v1/message_pb.js';
 import type { HistoryWriter } from '../history/history-writer.js';
 import type { Request, StreamEvent } from '../history/record.js';
 import type { Random } from '../random.js';

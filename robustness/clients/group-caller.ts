@@ -5,8 +5,9 @@ import {
   GroupHistory,
   GroupJoin,
   MemberRole,
+  type Conversation,
+  type Message,
 } from '../../src/api/holdfast/v1/conversation_pb.js';
-import type { Conversation, Message } from '../../src/api/holdfast/v1/conversation_pb.js';
 import { MessageService } from '../../src/api/holdfast/v1/message_pb.js';
 import type { GroupRequest, Role, SeenGroup, SeenLine } from '../history/group-record.js';
 import type { Login, Way } from './caller.js';

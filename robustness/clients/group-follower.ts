@@ -1,7 +1,6 @@
 import type { SubscribeResponse } from '../../src/api/holdfast/v1/message_pb.js';
 import type { StreamEvent } from '../history/record.js';
-import { Follower, lastText } from './follower.js';
-import type { Beginning } from './follower.js';
+import { Follower, lastText, type Beginning } from './follower.js';
 import { groupsOnly, seenLine } from './group-caller.js';
 
 /** Follows groups, and resumes with a token. */

@@ -1,6 +1,5 @@
 import type { Random } from '../random.js';
-import { nextPage } from './caller.js';
-import type { Caller, Login, PageOf } from './caller.js';
+import { nextPage, type Caller, type Login, type PageOf } from './caller.js';
 import type { NodeChoice } from './node-choice.js';
 import { SpareSession } from './spare-session.js';
 

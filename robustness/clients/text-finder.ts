@@ -2,8 +2,7 @@ import { timestampMs } from '@bufbuild/protobuf/wkt';
 import { MessageService } from '../../src/api/holdfast/v1/message_pb.js';
 import type { FoundTexts } from '../history/search-record.js';
 import type { Login } from './caller.js';
-import { endOf } from './recorder.js';
-import type { Recorder } from './recorder.js';
+import { endOf, type Recorder } from './recorder.js';
 
 /** Milliseconds. Longer than a node without a majority may take to refuse. */
 const deadline = 9_000;

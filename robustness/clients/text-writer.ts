@@ -5,10 +5,8 @@ import type { SearchRequest, SearchResult } from '../history/search-record.js';
 import type { Random } from '../random.js';
 import type { Login } from './caller.js';
 import type { CallOptions, NodeConnection } from './node-connection.js';
-import { rareText } from './rare-texts.js';
-import type { RareText } from './rare-texts.js';
-import { endOf } from './recorder.js';
-import type { Recorder } from './recorder.js';
+import { rareText, type RareText } from './rare-texts.js';
+import { endOf, type Recorder } from './recorder.js';
 
 const weights = { write: 10, replace: 8, delete: 3, admission: 2 };
 /** Milliseconds that one attempt may take, and between two of them. */

@@ -5,8 +5,7 @@ import type { ThreadRequest, ThreadResult } from '../history/thread-record.js';
 import type { Random } from '../random.js';
 import type { Login } from './caller.js';
 import type { CallOptions, NodeConnection } from './node-connection.js';
-import { endOf } from './recorder.js';
-import type { Recorder } from './recorder.js';
+import { endOf, type Recorder } from './recorder.js';
 
 /** Milliseconds that one attempt may take, and between two of them. */
 const deadline = 6_000;

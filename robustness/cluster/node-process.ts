@@ -1,8 +1,7 @@
 import { appendFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { ClusterNode } from '../../harness/cluster-node.js';
-import type { NodeSetup } from '../../harness/cluster-node.js';
+import { ClusterNode, type NodeSetup } from '../../harness/cluster-node.js';
 import { eventually } from '../../harness/deadline.js';
 import { stateOf } from '../../harness/process-tree.js';
 import { Program } from '../../harness/program.js';

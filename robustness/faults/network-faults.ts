@@ -1,7 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { BedNetwork } from '../../harness/bed/bed-network.js';
-import { waysOf } from '../../harness/network.js';
-import type { Network, Way } from '../../harness/network.js';
+import { waysOf, type Network, type Way } from '../../harness/network.js';
 import { returnLimit } from '../checker/outages.js';
 import type { Fault, FaultParts } from './fault.js';
 

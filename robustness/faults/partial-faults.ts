@@ -1,8 +1,7 @@
 // Faults of G19. They last longer than the cluster may take to recover, so that the recovery can be checked.
 import { eventually } from '../../harness/deadline.js';
 import { flipText } from '../../harness/disk-faults.js';
-import { partialFaults, slowDiskFaults } from '../../harness/partial-faults.js';
-import type { Heal } from '../../harness/partial-faults.js';
+import { partialFaults, slowDiskFaults, type Heal } from '../../harness/partial-faults.js';
 import { RepairWatch } from './disk-faults.js';
 import type { Fault, FaultParts, PartialKind } from './fault.js';
 

@@ -3,8 +3,18 @@ import type { FaultRecord } from '../history/record.js';
 import type { Random } from '../random.js';
 import { clockJump, clockLeader, clockStart } from './clock-faults.js';
 import { damage, powerCut, staleMajority } from './disk-faults.js';
-import { clockKinds, damageKinds, diskKinds, isPartial } from './fault.js';
-import type { DiskKind, Fault, FaultKind, FaultParts, PartialKind, PlainKind } from './fault.js';
+import {
+  clockKinds,
+  damageKinds,
+  diskKinds,
+  isPartial,
+  type DiskKind,
+  type Fault,
+  type FaultKind,
+  type FaultParts,
+  type PartialKind,
+  type PlainKind,
+} from './fault.js';
 import { blockRaft, cut, hold, outage, slow } from './network-faults.js';
 import { clock, crash, halt, kill, pause, replace, restart, rollingRestart } from './node-faults.js';
 import { partialFault } from './partial-faults.js';

@@ -1,8 +1,7 @@
 import type { AdminCaller } from '../clients/admin-caller.js';
 import type { Login } from '../clients/caller.js';
 import type { NodeProcess } from '../cluster/node-process.js';
-import { untilOk } from './people.js';
-import type { Identity } from './people.js';
+import { untilOk, type Identity } from './people.js';
 
 /** On a busy machine, the command may fail because of a timeout. */
 const tries = 5;

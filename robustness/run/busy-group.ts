@@ -3,13 +3,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { DescMessage, DescMethodUnary, MessageInitShape, MessageShape } from '@bufbuild/protobuf';
 import { ConversationService } from '../../src/api/holdfast/v1/conversation_pb.js';
 import { MessageService } from '../../src/api/holdfast/v1/message_pb.js';
-import { BusyCaller } from '../clients/busy-caller.js';
-import type { Flag } from '../clients/busy-caller.js';
-import { Caller } from '../clients/caller.js';
-import type { Login, Way } from '../clients/caller.js';
+import { BusyCaller, type Flag } from '../clients/busy-caller.js';
+import { Caller, type Login, type Way } from '../clients/caller.js';
 import { FlagChanger } from '../clients/flag-changer.js';
-import { endOf } from '../clients/recorder.js';
-import type { Recorder } from '../clients/recorder.js';
+import { endOf, type Recorder } from '../clients/recorder.js';
 import type { Random } from '../random.js';
 import { patientWay, untilOk } from './people.js';
 

@@ -1,8 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { eventually } from '../../harness/deadline.js';
 import type { PushDevice, PushService } from '../../harness/push-service.js';
-import { UrgentState } from '../../src/api/holdfast/v1/content_pb.js';
-import type { Urgent } from '../../src/api/holdfast/v1/content_pb.js';
+import { UrgentState, type Urgent } from '../../src/api/holdfast/v1/content_pb.js';
 import { ConversationService } from '../../src/api/holdfast/v1/conversation_pb.js';
 import { MessageService } from '../../src/api/holdfast/v1/message_pb.js';
 import { UrgentService } from '../../src/api/holdfast/v1/urgent_pb.js';

@@ -1,6 +1,5 @@
 import { lastText } from '../clients/follower.js';
-import { nextPage } from '../clients/caller.js';
-import type { Caller, Login, PageOf, Way } from '../clients/caller.js';
+import { nextPage, type Caller, type Login, type PageOf, type Way } from '../clients/caller.js';
 import type { FileKeeper } from '../clients/file-keeper.js';
 import { untilOk } from './people.js';
 

@@ -1,8 +1,7 @@
 import type { GroupCaller } from '../clients/group-caller.js';
 import type { Login } from '../clients/caller.js';
 import type { Recorder } from '../clients/recorder.js';
-import { commonWord } from '../clients/rare-texts.js';
-import type { RareText } from '../clients/rare-texts.js';
+import { commonWord, type RareText } from '../clients/rare-texts.js';
 import { TextFinder } from '../clients/text-finder.js';
 import { TextWriter } from '../clients/text-writer.js';
 import type { Random } from '../random.js';

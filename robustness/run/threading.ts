@@ -1,8 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ConversationService } from '../../src/api/holdfast/v1/conversation_pb.js';
 import type { Login } from '../clients/caller.js';
-import { endOf } from '../clients/recorder.js';
-import type { Recorder } from '../clients/recorder.js';
+import { endOf, type Recorder } from '../clients/recorder.js';
 import { ThreadPerson } from '../clients/thread-person.js';
 import type { Random } from '../random.js';
 import { untilOk } from './people.js';

@@ -2,8 +2,7 @@ import type { DescMessage, DescMethodUnary, MessageInitShape, MessageShape } fro
 import type { PushDevice } from '../../harness/push-service.js';
 import { PushService } from '../../src/api/holdfast/v1/push_pb.js';
 import type { Login } from '../clients/caller.js';
-import { endOf } from '../clients/recorder.js';
-import type { Recorder } from '../clients/recorder.js';
+import { endOf, type Recorder } from '../clients/recorder.js';
 import { untilOk } from './people.js';
 
 /** For preparations. They are not recorded, so that the checker of groups does not know their groups. */

@@ -2,8 +2,7 @@ import { EventEmitter } from 'node:events';
 import { ForwardingClient } from '../../src/node/forwarding/forwarding-client.js';
 import { ForwardingHandler } from '../../src/node/forwarding/forwarding-handler.js';
 import { ForwardingWriter } from '../../src/node/forwarding/forwarding-writer.js';
-import { world } from '../world/world.js';
-import type { Process } from '../world/world.js';
+import { world, type Process } from '../world/world.js';
 import type { Environment } from './environment.js';
 import type { SimulatedNode } from './simulated-node.js';
 

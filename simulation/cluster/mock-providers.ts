@@ -9,8 +9,7 @@ import type {
 import type { ChatOptions } from '../../src/features/create-chat.js';
 import type { Email, MailService } from '../../src/features/messaging/notifications/email/mail-service.js';
 import type { PushServices } from '../../src/features/messaging/notifications/push/push-service.js';
-import { contactKinds } from '../../src/model/content/urgent-timeline.js';
-import type { DeliveryMethod } from '../../src/model/content/urgent-timeline.js';
+import { contactKinds, type DeliveryMethod } from '../../src/model/content/urgent-timeline.js';
 import type { PushPayload } from '../../src/model/push-payload.js';
 import { withReadBarrier } from '../../src/storage/kv/read-barrier.js';
 import { world } from '../world/world.js';

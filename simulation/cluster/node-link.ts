@@ -1,8 +1,7 @@
 import { StoreError } from '../../src/storage/kv/store-error.js';
 import type { StoreCall, StoreLink } from '../store/replica.js';
 import { rowName } from '../store/row-name.js';
-import { world } from '../world/world.js';
-import type { Process } from '../world/world.js';
+import { world, type Process } from '../world/world.js';
 import type { CallFault, Environment } from './environment.js';
 
 /** Milliseconds until a call fails, and by which a commit of unknown outcome can be late. */

@@ -1,5 +1,4 @@
-import { fromBinary, toJsonString } from '@bufbuild/protobuf';
-import type { DescMessage } from '@bufbuild/protobuf';
+import { fromBinary, toJsonString, type DescMessage } from '@bufbuild/protobuf';
 import { Code } from '@connectrpc/connect';
 import type { Channel, EncodedCall, Failure } from '../../robustness/clients/transports/channel.js';
 import { decodeBinary, encodeBinary } from '../../src/platform/protobuf/binary.js';

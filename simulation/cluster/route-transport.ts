@@ -1,7 +1,6 @@
 import { EventEmitter, on } from 'node:events';
 import type { DescMessage, DescMethod, MessageShape } from '@bufbuild/protobuf';
-import { ConnectError } from '@connectrpc/connect';
-import type { Transport } from '@connectrpc/connect';
+import { ConnectError, type Transport } from '@connectrpc/connect';
 import type { Channel, EncodedCall } from '../../robustness/clients/transports/channel.js';
 import { decodeBinary, encodeBinary } from '../../src/platform/protobuf/binary.js';
 import type { RouteFailure } from './route-channel.js';

@@ -6,8 +6,7 @@ import { routes } from '../../src/server/routes.js';
 import { RequestLog } from '../../src/rpc/request-log.js';
 import { world } from '../world/world.js';
 import { clientAddress } from './route-channel.js';
-import { publicUrl } from './simulated-node.js';
-import type { SimulatedNode } from './simulated-node.js';
+import { publicUrl, type SimulatedNode } from './simulated-node.js';
 
 export type WebRequest = {
   /** Default: POST. */

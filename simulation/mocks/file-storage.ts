@@ -1,10 +1,8 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
-import { FileService } from '../../src/api/holdfast/v1/file_pb.js';
-import type { CreateFileRequestSchema } from '../../src/api/holdfast/v1/file_pb.js';
+import { FileService, type CreateFileRequestSchema } from '../../src/api/holdfast/v1/file_pb.js';
 import type { FileOptions } from '../../src/features/messaging/files/file-options.js';
 import { noPictures } from '../../src/features/messaging/files/pictures.js';
-import { BlobError, hashOf } from '../../src/storage/blobs/blob-store.js';
-import type { BlobStore } from '../../src/storage/blobs/blob-store.js';
+import { BlobError, hashOf, type BlobStore } from '../../src/storage/blobs/blob-store.js';
 import type { Person } from '../stage/person.js';
 import type { Stage } from '../stage/stage.js';
 

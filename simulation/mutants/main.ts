@@ -4,8 +4,7 @@ import { parseArgs } from 'node:util';
 import { errorMessage } from '../../src/platform/text/error-message.js';
 import { cacheFolder } from './cache.js';
 import { catchInTests, recordTests } from './domain-tests.js';
-import { findSites, instrument, sampleOf } from './sites.js';
-import type { Site } from './sites.js';
+import { findSites, instrument, sampleOf, type Site } from './sites.js';
 
 const usage = `Usage: npm run mutants -- [options]
 

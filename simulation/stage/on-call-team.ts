@@ -1,7 +1,6 @@
 // Uses public routes only, so that it doesn't depend on how alerts are stored.
 import { ContactKind, ContactService } from '../../src/api/holdfast/v1/contact_pb.js';
-import { UrgentState } from '../../src/api/holdfast/v1/content_pb.js';
-import type { Urgent } from '../../src/api/holdfast/v1/content_pb.js';
+import { UrgentState, type Urgent } from '../../src/api/holdfast/v1/content_pb.js';
 import { AlertSourceKind, MonitorService } from '../../src/api/holdfast/v1/monitor_pb.js';
 import { UrgentSenders, UrgentService } from '../../src/api/holdfast/v1/urgent_pb.js';
 import { stormLimits } from '../../src/model/bots.js';

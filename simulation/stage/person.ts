@@ -1,7 +1,6 @@
 import type { DescMessage, DescMethodUnary, MessageInitShape, MessageShape } from '@bufbuild/protobuf';
 import type { Message } from '../../src/api/holdfast/v1/conversation_pb.js';
-import { MessageService } from '../../src/api/holdfast/v1/message_pb.js';
-import type { SendMessageRequestSchema } from '../../src/api/holdfast/v1/message_pb.js';
+import { MessageService, type SendMessageRequestSchema } from '../../src/api/holdfast/v1/message_pb.js';
 import { ChatClient } from '../../src/client/chat-client.js';
 import { ClientError } from '../../src/client/client-error.js';
 import type { RequestRules } from '../../src/client/transport/failover.js';

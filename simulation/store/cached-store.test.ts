@@ -6,8 +6,7 @@ import { anyWrite, bytes, keyNames, put, range, text } from '../../src/storage/k
 import { storeContract } from '../../src/storage/kv/contract/store-contract.js';
 import { StoreError } from '../../src/storage/kv/store-error.js';
 import type { ReadOptions, ReadRequest, Snapshot, Write } from '../../src/storage/kv/store.js';
-import { Replica } from './replica.js';
-import type { StoreLink } from './replica.js';
+import { Replica, type StoreLink } from './replica.js';
 import { Revisions } from './revisions.js';
 
 storeContract({

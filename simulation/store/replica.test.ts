@@ -1,7 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
 import { storeContract } from '../../src/storage/kv/contract/store-contract.js';
-import { Replica } from './replica.js';
-import type { StoreLink } from './replica.js';
+import { Replica, type StoreLink } from './replica.js';
 import { Revisions } from './revisions.js';
 
 const stalest: StoreLink = {

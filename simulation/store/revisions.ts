@@ -12,8 +12,7 @@ import type {
   Snapshot,
   Store,
 } from '../../src/storage/kv/store.js';
-import { decideBatch } from '../../src/storage/lmdb/batch.js';
-import type { StoredView } from '../../src/storage/lmdb/batch.js';
+import { decideBatch, type StoredView } from '../../src/storage/lmdb/batch.js';
 
 /** `stored` and `entry`: undefined for a deletion. */
 type Version = {

@@ -1,5 +1,4 @@
-import { AdminService } from '../../src/api/holdfast/v1/admin_pb.js';
-import type { ManagedAccount } from '../../src/api/holdfast/v1/admin_pb.js';
+import { AdminService, type ManagedAccount } from '../../src/api/holdfast/v1/admin_pb.js';
 import { ConversationService } from '../../src/api/holdfast/v1/conversation_pb.js';
 import { SessionService } from '../../src/api/holdfast/v1/session_pb.js';
 import type { AuditAction } from '../../src/chat/service/audit-actions.js';

@@ -12,8 +12,7 @@ import { SecurityService } from '../../src/api/holdfast/v1/security_pb.js';
 import { SessionService } from '../../src/api/holdfast/v1/session_pb.js';
 import { appCode } from '../../test/testkit/external/authenticator-app.js';
 import type { Person } from '../stage/person.js';
-import { password } from '../stage/stage.js';
-import type { Scenario, Stage } from '../stage/stage.js';
+import { password, type Scenario, type Stage } from '../stage/stage.js';
 import {
   emailedCodes,
   isSignedIn,

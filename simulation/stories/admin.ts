@@ -13,10 +13,8 @@ import { MessageService } from '../../src/api/holdfast/v1/message_pb.js';
 import { ScimService } from '../../src/api/holdfast/v1/scim_pb.js';
 import { SessionService } from '../../src/api/holdfast/v1/session_pb.js';
 import { moderationTables } from '../../src/features/workspace/moderation/tables.js';
-import { targetOf } from '../stage/person.js';
-import type { Person } from '../stage/person.js';
-import { password } from '../stage/stage.js';
-import type { Scenario, Stage } from '../stage/stage.js';
+import { targetOf, type Person } from '../stage/person.js';
+import { password, type Scenario, type Stage } from '../stage/stage.js';
 import {
   emailedCodes,
   isSignedIn,

@@ -8,8 +8,7 @@ import { MessageService } from '../../src/api/holdfast/v1/message_pb.js';
 import { PeopleService } from '../../src/api/holdfast/v1/people_pb.js';
 import { TeamService } from '../../src/api/holdfast/v1/team_pb.js';
 import { partitions } from '../../src/chat/tables/partitions.js';
-import { targetOf } from '../stage/person.js';
-import type { Person } from '../stage/person.js';
+import { targetOf, type Person } from '../stage/person.js';
 import type { Scenario, Stage } from '../stage/stage.js';
 
 const { createGroup, updateGroup, deleteGroup, listGroups, listConversations } = ConversationService.method;

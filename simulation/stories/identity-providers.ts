@@ -8,8 +8,7 @@ import { TeamService } from '../../src/api/holdfast/v1/team_pb.js';
 import { publicUrl } from '../cluster/simulated-node.js';
 import { MockOrganization } from '../mocks/mock-organization.js';
 import type { Person } from '../stage/person.js';
-import { password } from '../stage/stage.js';
-import type { Scenario, Stage } from '../stage/stage.js';
+import { password, type Scenario, type Stage } from '../stage/stage.js';
 import { isSignedIn, logged, managedAccount, memberNames } from './account-checks.js';
 
 const { beginLink, beginSignIn, finishLink, finishSignIn, listLinks, listSignInWays, removeLink } =

@@ -9,10 +9,12 @@ import { EncryptionService } from '../../src/api/holdfast/v1/encryption_pb.js';
 import { PasswordResetService } from '../../src/api/holdfast/v1/password_reset_pb.js';
 import { ReminderService } from '../../src/api/holdfast/v1/reminder_pb.js';
 import { UrgentService } from '../../src/api/holdfast/v1/urgent_pb.js';
-import { notificationKinds, ruleOf } from '../../src/features/messaging/notifications/outbox/kinds.js';
-import type { NotificationKind } from '../../src/features/messaging/notifications/outbox/kinds.js';
-import { deliveryMethods } from '../../src/model/content/urgent-timeline.js';
-import type { DeliveryMethod } from '../../src/model/content/urgent-timeline.js';
+import {
+  notificationKinds,
+  ruleOf,
+  type NotificationKind,
+} from '../../src/features/messaging/notifications/outbox/kinds.js';
+import { deliveryMethods, type DeliveryMethod } from '../../src/model/content/urgent-timeline.js';
 import { backOffDelay } from '../../src/platform/retry/back-off.js';
 import { day, minute } from '../../src/platform/time/durations.js';
 import type { Person } from '../stage/person.js';

@@ -1,6 +1,5 @@
 import { reserveShares } from '../../src/chat/store-access/reserve-shares.js';
-import { OnCallTeam } from '../stage/on-call-team.js';
-import type { Alert } from '../stage/on-call-team.js';
+import { OnCallTeam, type Alert } from '../stage/on-call-team.js';
 import type { Scenario, Stage } from '../stage/stage.js';
 
 const steps = {

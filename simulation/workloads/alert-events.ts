@@ -3,8 +3,7 @@ import { AlertRuleAction, IntegrationService } from '../../src/api/holdfast/v1/i
 import { AlertSourceKind, MonitorService } from '../../src/api/holdfast/v1/monitor_pb.js';
 import { UrgentService } from '../../src/api/holdfast/v1/urgent_pb.js';
 import { stormLimits } from '../../src/model/bots.js';
-import { AlertTool, toolFormats } from '../stage/alert-tool.js';
-import type { SourceEvent } from '../stage/alert-tool.js';
+import { AlertTool, toolFormats, type SourceEvent } from '../stage/alert-tool.js';
 import type { Person } from '../stage/person.js';
 import type { Problem, Scenario, Stage } from '../stage/stage.js';
 import { AlertModel } from './alert-model.js';

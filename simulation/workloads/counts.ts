@@ -1,13 +1,14 @@
-import { ConversationService } from '../../src/api/holdfast/v1/conversation_pb.js';
-import type { Conversation, Message } from '../../src/api/holdfast/v1/conversation_pb.js';
+import {
+  ConversationService,
+  type Conversation,
+  type Message,
+} from '../../src/api/holdfast/v1/conversation_pb.js';
 import { MessageService } from '../../src/api/holdfast/v1/message_pb.js';
 import { PersonalService } from '../../src/api/holdfast/v1/personal_pb.js';
 import { ThreadService } from '../../src/api/holdfast/v1/thread_pb.js';
-import { targetOf } from '../stage/person.js';
-import type { Person } from '../stage/person.js';
+import { targetOf, type Person } from '../stage/person.js';
 import type { Scenario, Stage } from '../stage/stage.js';
-import { CountOracle } from './count-oracle.js';
-import type { Counts } from './count-oracle.js';
+import { CountOracle, type Counts } from './count-oracle.js';
 import { repeat, swarm } from './swarm.js';
 
 /** G12. People read their unread counts while the last few messages change in every way. */

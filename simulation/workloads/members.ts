@@ -13,10 +13,8 @@ import { OnCallService } from '../../src/api/holdfast/v1/on_call_pb.js';
 import { PeopleService } from '../../src/api/holdfast/v1/people_pb.js';
 import { TeamService } from '../../src/api/holdfast/v1/team_pb.js';
 import { asBuffer } from '../../src/platform/as-buffer.js';
-import { targetOf } from '../stage/person.js';
-import type { Person } from '../stage/person.js';
-import { password } from '../stage/stage.js';
-import type { Problem, Scenario, Stage } from '../stage/stage.js';
+import { targetOf, type Person } from '../stage/person.js';
+import { password, type Problem, type Scenario, type Stage } from '../stage/stage.js';
 import { rowName } from '../store/row-name.js';
 import { repeat, swarm } from './swarm.js';
 

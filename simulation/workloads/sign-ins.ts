@@ -4,8 +4,7 @@ import { SessionService } from '../../src/api/holdfast/v1/session_pb.js';
 import { readRow } from '../../src/chat/store-access/read-rows.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import { appCode } from '../../test/testkit/external/authenticator-app.js';
-import { password } from '../stage/stage.js';
-import type { Scenario } from '../stage/stage.js';
+import { password, type Scenario } from '../stage/stage.js';
 import { repeat } from './swarm.js';
 
 /** A wrong two-factor code counts at most once, and a right one opens at most one session. */

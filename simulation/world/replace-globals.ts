@@ -5,8 +5,7 @@ import { Socket } from 'node:net';
 import timers from 'node:timers';
 import promisedTimers from 'node:timers/promises';
 import zlib from 'node:zlib';
-import { world } from './world.js';
-import type { WorldEvent } from './world.js';
+import { world, type WorldEvent } from './world.js';
 
 /** A Monday. */
 const epoch = Date.parse('2027-01-04T08:50:00Z');

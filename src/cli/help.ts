@@ -4,8 +4,7 @@ import { nearest } from '../platform/text/nearest.js';
 import { programName } from '../platform/text/program-name.js';
 import { findCommand } from './arguments/find-command.js';
 import { CliError, exitStatus, statusMeanings } from './errors/cli-error.js';
-import { everydayCommands, helpTopics } from './help-topics.js';
-import type { HelpTopic } from './help-topics.js';
+import { everydayCommands, helpTopics, type HelpTopic } from './help-topics.js';
 import { examples } from './session/command.js';
 
 type Row = readonly [term: string, description: string];

@@ -1,8 +1,11 @@
-import { constants } from 'node:http2';
-import type { ClientHttp2Stream, IncomingHttpHeaders } from 'node:http2';
+import { constants, type ClientHttp2Stream, type IncomingHttpHeaders } from 'node:http2';
 import { findTrailerError } from '@connectrpc/connect/protocol-grpc';
-import { exchangePath } from '../client/exchange/frame-socket.js';
-import type { ExchangeHeaders, FrameListener, FrameSocket } from '../client/exchange/frame-socket.js';
+import {
+  exchangePath,
+  type ExchangeHeaders,
+  type FrameListener,
+  type FrameSocket,
+} from '../client/exchange/frame-socket.js';
 import type { WindowedSessionManager } from './windowed-session-manager.js';
 
 /** Before each gRPC message: a flag for compression, and the length. */

@@ -1,6 +1,5 @@
 import { connect } from 'node:net';
-import { ConnectError } from '@connectrpc/connect';
-import type { Interceptor, Transport } from '@connectrpc/connect';
+import { ConnectError, type Interceptor, type Transport } from '@connectrpc/connect';
 import { createGrpcTransport } from '@connectrpc/connect-node';
 import { ClientError } from '../client/client-error.js';
 import { defaultTiming } from '../client/exchange/exchange-connection.js';

@@ -1,8 +1,7 @@
 import { rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { isFiledAsChange } from '../client/outbox/outbox-storage.js';
-import type { OutboxRecord, OutboxStorage } from '../client/outbox/outbox-storage.js';
+import { isFiledAsChange, type OutboxRecord, type OutboxStorage } from '../client/outbox/outbox-storage.js';
 import { isFound } from '../client/rules/conversation-names.js';
 import { isEncrypted } from '../model/content/encryption.js';
 import { isMissing, namesIn, readPrivateFile, removePrivateFile, writePrivateFile } from './private-file.js';

@@ -1,8 +1,7 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { sentName } from '../client/rewind/sent-storage.js';
-import type { SentKey, SentRecord, SentStorage } from '../client/rewind/sent-storage.js';
+import { sentName, type SentKey, type SentRecord, type SentStorage } from '../client/rewind/sent-storage.js';
 import { isEncrypted } from '../model/content/encryption.js';
 import { contentSchema } from './outbox-folder.js';
 import { fileFailure, namesIn, readPrivateFile, writePrivateFile } from './private-file.js';

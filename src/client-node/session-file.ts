@@ -1,8 +1,7 @@
 import { join } from 'node:path';
 import { z } from 'zod';
 import type { Rewind, SavedSession } from '../client/types.js';
-import { plainText } from './connection-security.js';
-import type { ConnectionSecurity } from './connection-security.js';
+import { plainText, type ConnectionSecurity } from './connection-security.js';
 import {
   namesIn,
   readPrivateFile,
@@ -10,8 +9,7 @@ import {
   requireWritable,
   writePrivateFile,
 } from './private-file.js';
-import { ServersFile, defaultServer, fileNameOf } from './servers-file.js';
-import type { KnownServers } from './servers-file.js';
+import { ServersFile, defaultServer, fileNameOf, type KnownServers } from './servers-file.js';
 import { StateError } from './state-error.js';
 
 const sessionSchema = z.object({

@@ -2,13 +2,13 @@ import type { ChatClient } from '../client/chat-client.js';
 import { ClientError } from '../client/client-error.js';
 import { printable } from '../client/display-text/printable.js';
 import { timelineText, withheldNote } from '../client/display-text/timeline-text.js';
-import { UrgentClient } from '../client/rpc/urgent-client.js';
-import type {
-  Urgent,
-  UrgentReach,
-  UrgentRecipient,
-  UrgentTarget,
-  UrgentTimeline,
+import {
+  UrgentClient,
+  type Urgent,
+  type UrgentReach,
+  type UrgentRecipient,
+  type UrgentTarget,
+  type UrgentTimeline,
 } from '../client/rpc/urgent-client.js';
 import type { Time } from '../client/types.js';
 

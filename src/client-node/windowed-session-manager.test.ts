@@ -1,7 +1,6 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http2';
-import { createServer as createTcpServer } from 'node:net';
-import type { AddressInfo, Socket } from 'node:net';
+import { createServer as createTcpServer, type AddressInfo, type Socket } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { WindowedSessionManager } from './windowed-session-manager.js';

@@ -1,6 +1,5 @@
 import type { ClientHttp2Stream, Http2Session, SecureClientSessionOptions } from 'node:http2';
-import { connect, isIP } from 'node:net';
-import type { Socket } from 'node:net';
+import { connect, isIP, type Socket } from 'node:net';
 import { connect as connectSecurely } from 'node:tls';
 import type { Http2SessionManager } from '@connectrpc/connect-node';
 import { afterReceiving } from '../platform/http2/after-receiving.js';

@@ -1,7 +1,12 @@
 import { Code } from '@connectrpc/connect';
 import { describe, expect, it } from 'vitest';
-import { lost, plainRandom, refusal, transports } from '../../test/testkit/client/scripted-servers.js';
-import type { ScriptedServer } from '../../test/testkit/client/scripted-servers.js';
+import {
+  lost,
+  plainRandom,
+  refusal,
+  transports,
+  type ScriptedServer,
+} from '../../test/testkit/client/scripted-servers.js';
 import { FakeClock } from '../../test/testkit/time/fake-clock.js';
 import { ChatClient } from './chat-client.js';
 import { ClientSender } from './outbox/client-sender.js';

@@ -3,13 +3,10 @@ import { AccountService } from '../api/holdfast/v1/account_pb.js';
 import { ClusterService } from '../api/holdfast/v1/cluster_pb.js';
 import { ConversationService } from '../api/holdfast/v1/conversation_pb.js';
 import { MessageService } from '../api/holdfast/v1/message_pb.js';
-import { SessionService } from '../api/holdfast/v1/session_pb.js';
-import type { LoginResponse, LoginStep } from '../api/holdfast/v1/session_pb.js';
+import { SessionService, type LoginResponse, type LoginStep } from '../api/holdfast/v1/session_pb.js';
 import { clientKinds } from '../wire/names.js';
-import type { Clock } from './async/clock.js';
-import { systemClock } from './async/clock.js';
-import type { Random } from './async/random.js';
-import { systemRandom } from './async/random.js';
+import { systemClock, type Clock } from './async/clock.js';
+import { systemRandom, type Random } from './async/random.js';
 import { ClientError, hasReason } from './client-error.js';
 import { decodeThread } from './codec/decode-thread.js';
 import {
@@ -22,22 +19,18 @@ import {
 import { encodeExtras, encodeKinds, encodeTarget } from './codec/encode.js';
 import { pickIfSet } from './codec/pick.js';
 import { requiredField } from './codec/required-field.js';
-import { EventStream } from './event-stream.js';
-import type { StreamOptions } from './event-stream.js';
+import { EventStream, type StreamOptions } from './event-stream.js';
 import { withoutExchange } from './exchange/exchange-transport.js';
-import { webSocketTransport } from './exchange/web-socket-transport.js';
-import type { WebSocketClass } from './exchange/web-socket-transport.js';
+import { webSocketTransport, type WebSocketClass } from './exchange/web-socket-transport.js';
 import { GroupClient } from './rpc/group-client.js';
 import { MessageChangeClient } from './rpc/message-change-client.js';
 import { PeopleClient } from './rpc/people-client.js';
 import { ServiceClient, unary } from './rpc/service-client.js';
 import { ThreadClient } from './rpc/thread-client.js';
 import type { EncryptionLoader } from './transport/encryption-gate.js';
-import type { FailoverDependencies, RequestOptions } from './transport/failover.js';
-import { Failover } from './transport/failover.js';
+import { Failover, type FailoverDependencies, type RequestOptions } from './transport/failover.js';
 import { RewindTracker } from './transport/rewind-tracker.js';
-import { usableAddresses } from './transport/server-discovery.js';
-import type { AddressKind } from './transport/server-discovery.js';
+import { usableAddresses, type AddressKind } from './transport/server-discovery.js';
 import { ServerList } from './transport/server-list.js';
 import type {
   Account,

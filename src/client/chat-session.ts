@@ -8,8 +8,7 @@ import type { OutboxFiles } from './outbox/outbox-files.js';
 import { OutboxHistory } from './outbox/outbox-history.js';
 import type { OutboxStorage } from './outbox/outbox-storage.js';
 import { SentLog } from './rewind/sent-log.js';
-import { MemorySentStorage } from './rewind/sent-storage.js';
-import type { SentStorage } from './rewind/sent-storage.js';
+import { MemorySentStorage, type SentStorage } from './rewind/sent-storage.js';
 import type { SavedSession, SessionIdentity } from './types.js';
 
 export type ChatSessionOptions = {

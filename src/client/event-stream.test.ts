@@ -1,12 +1,19 @@
 import { create } from '@bufbuild/protobuf';
 import { Code } from '@connectrpc/connect';
 import { describe, expect, it } from 'vitest';
-import { failoverTo, hang, lost, refusal } from '../../test/testkit/client/scripted-servers.js';
-import type { ScriptedServer } from '../../test/testkit/client/scripted-servers.js';
-import { SubscribeResponseSchema } from '../api/holdfast/v1/message_pb.js';
-import type { SubscribeRequest, SubscribeResponse } from '../api/holdfast/v1/message_pb.js';
-import { EventStream } from './event-stream.js';
-import type { StreamOptions } from './event-stream.js';
+import {
+  failoverTo,
+  hang,
+  lost,
+  refusal,
+  type ScriptedServer,
+} from '../../test/testkit/client/scripted-servers.js';
+import {
+  SubscribeResponseSchema,
+  type SubscribeRequest,
+  type SubscribeResponse,
+} from '../api/holdfast/v1/message_pb.js';
+import { EventStream, type StreamOptions } from './event-stream.js';
 import type { ChatEvent } from './types.js';
 
 const alive = (resumeToken: string) =>

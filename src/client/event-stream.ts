@@ -6,8 +6,7 @@ import { withTimeout } from './async/timeout.js';
 import { ClientError } from './client-error.js';
 import { decodeEvent } from './codec/decode.js';
 import { encodeKinds } from './codec/encode.js';
-import { heartbeatInterval, silenceWatch } from './exchange/heartbeat.js';
-import type { SilenceWatch } from './exchange/heartbeat.js';
+import { heartbeatInterval, silenceWatch, type SilenceWatch } from './exchange/heartbeat.js';
 import type { Failover } from './transport/failover.js';
 import type { ChatEvent, ConversationKind, Message } from './types.js';
 

@@ -6,8 +6,7 @@ import { ClientError } from './client-error.js';
 import { Outbox } from './outbox.js';
 import type { OutboxEvent } from './outbox/outbox-delivery.js';
 import type { OutboxSender } from './outbox/outbox-sender.js';
-import { MemoryOutboxStorage } from './outbox/outbox-storage.js';
-import type { OutboxRecord } from './outbox/outbox-storage.js';
+import { MemoryOutboxStorage, type OutboxRecord } from './outbox/outbox-storage.js';
 import type { Message, OutboxTarget } from './types.js';
 
 const ben = { username: 'ben' };

@@ -1,10 +1,8 @@
 import { textWith } from '../model/content/fallback.js';
 import type { EditBase } from '../model/edit-base.js';
 import { Listeners } from './async/listeners.js';
-import { affects } from './outbox/outbox-change.js';
-import type { MessageChange } from './outbox/outbox-change.js';
-import { OutboxDelivery } from './outbox/outbox-delivery.js';
-import type { OutboxEvent, OutboxDependencies } from './outbox/outbox-delivery.js';
+import { affects, type MessageChange } from './outbox/outbox-change.js';
+import { OutboxDelivery, type OutboxEvent, type OutboxDependencies } from './outbox/outbox-delivery.js';
 import {
   changeRecord,
   changeView,
@@ -13,8 +11,10 @@ import {
   isAtRest,
   newItem,
   view,
+  type ChangeEntry,
+  type OutboxEntry,
+  type OutboxItem,
 } from './outbox/outbox-entry.js';
-import type { ChangeEntry, OutboxEntry, OutboxItem } from './outbox/outbox-entry.js';
 import type { OutboxExtras, OutboxRecord } from './outbox/outbox-storage.js';
 import { urgentText } from './outbox/urgent-entry.js';
 import { checkText } from './rules/text-validation.js';

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
-import { failoverTo, hang } from '../../test/testkit/client/scripted-servers.js';
-import type { ScriptedServer } from '../../test/testkit/client/scripted-servers.js';
+import { failoverTo, hang, type ScriptedServer } from '../../test/testkit/client/scripted-servers.js';
 import { quiet } from '../../test/testkit/time/fake-clock.js';
 import { People } from './people.js';
 import { PeopleClient } from './rpc/people-client.js';

@@ -1,8 +1,7 @@
 import { isIP } from 'node:net';
 import { resolve } from 'node:path';
 import { z } from 'zod';
-import { ConfigError } from './config-file.js';
-import type { ConfigFile } from './config-file.js';
+import { ConfigError, type ConfigFile } from './config-file.js';
 import { bare, filled, section, trimmed } from './config-values.js';
 
 export type AcmeConfig = {

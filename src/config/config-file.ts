@@ -1,6 +1,12 @@
 import { readFileSync } from 'node:fs';
-import { findNodeAtLocation, getNodeValue, parseTree, printParseErrorCode } from 'jsonc-parser';
-import type { Node, ParseError } from 'jsonc-parser';
+import {
+  findNodeAtLocation,
+  getNodeValue,
+  parseTree,
+  printParseErrorCode,
+  type Node,
+  type ParseError,
+} from 'jsonc-parser';
 import { EncodingError, decodeText } from '../platform/text/decode-text.js';
 import { whyUnreadable } from '../platform/text/why-unreadable.js';
 

@@ -1,7 +1,6 @@
 import { SocketAddress, isIP } from 'node:net';
 import { z } from 'zod';
-import { parseAddress } from '../cluster/etcd-supervisor/peers.js';
-import type { Address } from '../cluster/etcd-supervisor/peers.js';
+import { parseAddress, type Address } from '../cluster/etcd-supervisor/peers.js';
 import { isDomainName } from './acme-config.js';
 import type { ConfigFile } from './config-file.js';
 import { bare, section, trimmed } from './config-values.js';

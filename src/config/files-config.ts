@@ -3,8 +3,7 @@ import type { FileLimits } from '../features/messaging/files/file-options.js';
 import type { S3Settings } from '../storage/blobs/s3/s3-settings.js';
 import type { ConfigFile } from './config-file.js';
 import { bare, flag, section, trimmed } from './config-values.js';
-import { credentialFields, isEndpoint, readCredentials } from './s3-credentials-config.js';
-import type { Owner } from './s3-credentials-config.js';
+import { credentialFields, isEndpoint, readCredentials, type Owner } from './s3-credentials-config.js';
 
 /** A bucket for the content of files. */
 export type S3Config = S3Settings & {

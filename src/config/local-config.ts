@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { nodeFolders, readConfig } from './config.js';
-import type { Config } from './config.js';
+import { nodeFolders, readConfig, type Config } from './config.js';
 
 /** Where the packages and the systemd units have it. */
 export const installedPath = '/etc/holdfast/config.json';

@@ -1,8 +1,10 @@
 import { z } from 'zod';
 import type { SmtpSettings } from '../adapters/smtp/smtp-settings.js';
 import { isSender } from '../features/messaging/notifications/email/mail-address.js';
-import { defaultAwayHours } from '../features/messaging/notifications/email/mail-service.js';
-import type { OAuth2Settings } from '../features/messaging/notifications/email/mail-service.js';
+import {
+  defaultAwayHours,
+  type OAuth2Settings,
+} from '../features/messaging/notifications/email/mail-service.js';
 import { isLoopbackHost, isTokenUrl, usualMailPorts } from '../model/content/mail-server.js';
 import type { ConfigFile } from './config-file.js';
 import { bare, filled, section, trimmed, webAddress } from './config-values.js';

@@ -1,6 +1,5 @@
 import { z } from 'zod';
-import { ConfigError } from './config-file.js';
-import type { ConfigFile } from './config-file.js';
+import { ConfigError, type ConfigFile } from './config-file.js';
 
 const namePattern = /^[\p{L}\p{N}][\p{L}\p{M}\p{N}._-]{0,62}$/u;
 const nameForm = "must be a name of up to 63 letters, digits, '.', '_' and '-'";

@@ -2,8 +2,7 @@ import { z } from 'zod';
 import { areValidButtons } from '../chat/message-log/buttons.js';
 import type { StoredContent } from '../chat/tables/stored-content.js';
 import { maxCallMembers } from '../model/calls.js';
-import { pollLimits } from '../model/content/content.js';
-import type { Button } from '../model/content/content.js';
+import { pollLimits, type Button } from '../model/content/content.js';
 import { count, text, time } from './line-fields.js';
 
 export const optionId = count.min(1).max(2 ** 31);

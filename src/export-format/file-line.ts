@@ -1,9 +1,7 @@
 import { z } from 'zod';
-import { isAttachedFile } from '../chat/tables/attached-file.js';
-import type { AttachedFile } from '../chat/tables/attached-file.js';
+import { isAttachedFile, type AttachedFile } from '../chat/tables/attached-file.js';
 import { emojiUse } from '../chat/tables/file-tables.js';
-import { isStoredKind } from '../chat/tables/stored-kind.js';
-import type { StoredKind } from '../chat/tables/stored-kind.js';
+import { isStoredKind, type StoredKind } from '../chat/tables/stored-kind.js';
 import { cleanFileName, maxFiles } from '../model/file-name.js';
 import { count, conversationId, id, time } from './line-fields.js';
 

@@ -1,8 +1,7 @@
 import { z } from 'zod';
 import { isTeamName } from '../chat/people/team-lookup.js';
 import type { PolicyRecord } from '../chat/tables/policy-tables.js';
-import { urgentLimits } from '../model/content/urgent.js';
-import type { EscalationRules } from '../model/content/urgent.js';
+import { urgentLimits, type EscalationRules } from '../model/content/urgent.js';
 import { ascends, count } from './line-fields.js';
 
 export const teamNames = z.array(z.string().refine(isTeamName)).max(urgentLimits.maxNames);

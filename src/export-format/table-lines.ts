@@ -1,18 +1,18 @@
 // The common case of a part: one line for each row of a table, in the order of the keys.
 import type { z } from 'zod';
 import type { Row, Table } from '../chat/tables/table.js';
-import { compareKeys } from '../storage/kv/key-codec.js';
-import type { KeyPart } from '../storage/kv/key-codec.js';
+import { compareKeys, type KeyPart } from '../storage/kv/key-codec.js';
 import type { NewEntry } from '../storage/kv/store.js';
-import type {
-  AccountLine,
-  AccountLines,
-  LineSchema,
-  LinesOfAccount,
-  LinesOfSection,
-  Section,
+import {
+  accountLines,
+  section,
+  type AccountLine,
+  type AccountLines,
+  type LineSchema,
+  type LinesOfAccount,
+  type LinesOfSection,
+  type Section,
 } from './export-part.js';
-import { accountLines, section } from './export-part.js';
 
 type TableLines<K extends KeyPart[], T, S> = {
   readonly table: Table<K, T>;

@@ -1,7 +1,6 @@
 import { createHash } from 'node:crypto';
 import { isTeamReservation } from '../chat/people/team-reservation.js';
-import type { CoreLine, Counts, Line, Trailer } from './export-line.js';
-import { isCoreLine } from './export-line.js';
+import { isCoreLine, type CoreLine, type Counts, type Line, type Trailer } from './export-line.js';
 
 const messages: ReadonlySet<CoreLine['type']> = new Set(['message', 'group_message', 'group_event']);
 

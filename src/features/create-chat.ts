@@ -1,10 +1,8 @@
-import { ChatHost } from '../chat/chat-host.js';
-import type { HostOptions } from '../chat/chat-host.js';
+import { ChatHost, type HostOptions } from '../chat/chat-host.js';
 import type { CoreChat } from '../chat/chat.js';
 import type { ChatContext } from '../chat/context/chat-context.js';
 import type { OptionsOf, ServicesOf } from './define-feature.js';
-import { allTables, features, allSecrets } from './features.js';
-import type { RegisteredFeature } from './features.js';
+import { allTables, features, allSecrets, type RegisteredFeature } from './features.js';
 import { SecretRotation } from './secrets/secret-rotation.js';
 import type { Secret } from './secrets/secret.js';
 

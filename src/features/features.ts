@@ -1,5 +1,4 @@
-import type { FeatureReason } from '../chat/errors/chat-error.js';
-import { knownReasons } from '../chat/errors/chat-error.js';
+import { knownReasons, type FeatureReason } from '../chat/errors/chat-error.js';
 import { packTables } from '../chat/packs/pack-tables.js';
 import { coreActions } from '../chat/service/audit-actions.js';
 import { TableIndex } from '../chat/tables/table-index.js';

@@ -1,6 +1,5 @@
 import { fstatSync } from 'node:fs';
-import { destination, pino } from 'pino';
-import type { Logger } from 'pino';
+import { destination, pino, type Logger } from 'pino';
 import { ConfigError } from '../config/config.js';
 import type { RecentLog } from './recent-log.js';
 

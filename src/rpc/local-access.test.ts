@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
-import { isLocalRequest, isPrivateServer } from './local-access.js';
-import type { Exposure, RequestSource } from './local-access.js';
+import { isLocalRequest, isPrivateServer, type Exposure, type RequestSource } from './local-access.js';
 
 it.each<[Partial<Exposure>, boolean]>([
   [{}, true],

@@ -1,5 +1,4 @@
-import { fromJsonString } from '@bufbuild/protobuf';
-import type { DescMessage, MessageShape } from '@bufbuild/protobuf';
+import { fromJsonString, type DescMessage, type MessageShape } from '@bufbuild/protobuf';
 import { ChatError } from '../chat/errors/chat-error.js';
 import { decodeBinary } from '../platform/protobuf/binary.js';
 import { countJson, maxRequestValues } from '../platform/text/count-json.js';

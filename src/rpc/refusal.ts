@@ -1,14 +1,16 @@
 import { create, toBinary } from '@bufbuild/protobuf';
 import { anyPack } from '@bufbuild/protobuf/wkt';
 import { Code, ConnectError } from '@connectrpc/connect';
-import { ErrorInfoSchema, RetryInfoSchema } from '../api/google/rpc/error_details_pb.js';
-import type { ErrorInfo, RetryInfo } from '../api/google/rpc/error_details_pb.js';
+import {
+  ErrorInfoSchema,
+  RetryInfoSchema,
+  type ErrorInfo,
+  type RetryInfo,
+} from '../api/google/rpc/error_details_pb.js';
 import { StatusSchema } from '../api/google/rpc/status_pb.js';
-import { ChatError } from '../chat/errors/chat-error.js';
-import type { Reason, StatusCode } from '../chat/errors/chat-error.js';
+import { ChatError, type Reason, type StatusCode } from '../chat/errors/chat-error.js';
 import { BucketFailure } from '../chat/errors/unreadable-pack.js';
-import { StoreError } from '../storage/kv/store-error.js';
-import type { StoreErrorCode } from '../storage/kv/store-error.js';
+import { StoreError, type StoreErrorCode } from '../storage/kv/store-error.js';
 
 export const domain = 'holdfast';
 

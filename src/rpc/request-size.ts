@@ -1,7 +1,6 @@
 // Estimates the heap that a request takes when parsed, from its bytes and without building anything. The constants come from
 // the worst shapes that were measured (docs/development/design/connections.md#memory-for-parsed-requests).
-import { ScalarType } from '@bufbuild/protobuf';
-import type { DescField, DescMessage } from '@bufbuild/protobuf';
+import { ScalarType, type DescField, type DescMessage } from '@bufbuild/protobuf';
 import { BinaryReader, WireType } from '@bufbuild/protobuf/wire';
 import { ChatError } from '../chat/errors/chat-error.js';
 import type { RequestSize } from './limits/parsed-requests.js';

@@ -1,22 +1,20 @@
-import { create } from '@bufbuild/protobuf';
-import type {
-  DescMessage,
-  DescMethod,
-  DescMethodBiDiStreaming,
-  DescMethodClientStreaming,
-  DescMethodServerStreaming,
-  DescMethodUnary,
-  Message,
-  MessageInitShape,
-  MessageShape,
+import {
+  create,
+  type DescMessage,
+  type DescMethod,
+  type DescMethodBiDiStreaming,
+  type DescMethodClientStreaming,
+  type DescMethodServerStreaming,
+  type DescMethodUnary,
+  type Message,
+  type MessageInitShape,
+  type MessageShape,
 } from '@bufbuild/protobuf';
 import type { TakenStream } from '../chat/delivery/delivery.js';
 import { ChatError } from '../chat/errors/chat-error.js';
 import { encodeBinary } from '../platform/protobuf/binary.js';
-import { withReadBarrier } from '../storage/kv/read-barrier.js';
-import type { ScopeRunner } from '../storage/kv/read-barrier.js';
-import { encodeResponse } from './codec/encode-response.js';
-import type { ResponseFields } from './codec/encode-response.js';
+import { withReadBarrier, type ScopeRunner } from '../storage/kv/read-barrier.js';
+import { encodeResponse, type ResponseFields } from './codec/encode-response.js';
 import type { RequestKind } from './limits/request-deadline.js';
 import type { Policy, Rules } from './policy.js';
 import type { RequestContext } from './request-context.js';

@@ -4,22 +4,23 @@ import type { Logger } from 'pino';
 import { shownRegistration } from '../chat/service/service-settings.js';
 import type { ServiceSettings } from '../model/types.js';
 import { PkiFolder } from '../cluster/certs/pki-folder.js';
-import { checkDataLayout, refuseInterruptedRecovery } from '../cluster/etcd-supervisor/data-layout.js';
-import type { DataLayout } from '../cluster/etcd-supervisor/data-layout.js';
+import {
+  checkDataLayout,
+  refuseInterruptedRecovery,
+  type DataLayout,
+} from '../cluster/etcd-supervisor/data-layout.js';
 import { EngineError } from '../cluster/etcd-supervisor/engine-error.js';
 import { FolderError } from '../platform/folder/folder-error.js';
 import { ownerLinkText } from '../platform/text/owner-link-text.js';
 import { programName } from '../platform/text/program-name.js';
 import { serverWords } from '../platform/text/server-words.js';
 import { backupCommand } from '../operations/backup/backup-command.js';
-import { readConfig } from '../config/config.js';
-import type { ClusterConfig, Config } from '../config/config.js';
+import { readConfig, type ClusterConfig, type Config } from '../config/config.js';
 import { ownFolder } from '../config/own-folder.js';
 import { DirectAlerts } from '../operations/direct-alerts/direct-alerts.js';
 import { Unavailable, attempt } from '../operations/doctor/probes/attempt.js';
 import { pageLink } from '../rpc/http/page-link.js';
-import { forceExit } from '../process/force-exit.js';
-import type { StopSignal } from '../process/force-exit.js';
+import { forceExit, type StopSignal } from '../process/force-exit.js';
 import { limitHeapGrowth } from '../process/heap-growth.js';
 import { clearLastExit, writeLastExit } from '../process/last-exit.js';
 import { createLogger } from '../process/logger.js';

@@ -6,7 +6,7 @@ import type { ClusterZone } from '../node/dns/cluster-zone.js';
 import { ZoneAnnouncer } from '../node/dns/zone-announcer.js';
 import { GrpcServer } from '../transport/grpc/grpc-server.js';
 import { PeerListener, isUnspecified } from '../transport/grpc/peer-listener.js';
-import { WebServer } from '../transport/http/web-server.js';
+import { WebServer, type WebContext } from '../transport/http/web-server.js';
 import { isPrivateServer } from '../rpc/local-access.js';
 import { ClientAddresses } from '../rpc/limits/client-address.js';
 import { isLoopback } from '../transport/network/bind-address.js';
@@ -21,7 +21,6 @@ import type { Addresses } from '../rpc/request-context.js';
 import type { RequestLog } from '../rpc/request-log.js';
 import type { WebFiles } from '../transport/http/web-files.js';
 import { admitConnections } from '../transport/network/admit-connections.js';
-import type { WebContext } from '../transport/http/web-server.js';
 import type { Component } from './components.js';
 import type { ServerParts } from './server-parts.js';
 

@@ -21,12 +21,11 @@ import { preferenceRoutes } from '../transport/routes/preference-routes.js';
 import { securityRoutes } from '../transport/routes/security-routes.js';
 import { sessionRoutes } from '../transport/routes/session-routes.js';
 import { streamRoutes } from '../transport/routes/stream-routes.js';
-import { supportRoutes } from '../operations/routes/support-routes.js';
+import { supportRoutes, type Diagnostics } from '../operations/routes/support-routes.js';
 import { threadRoutes } from '../transport/routes/thread-routes.js';
 import { upgradeRoutes } from '../node/routes/upgrade-routes.js';
 import type { BackupScheduler } from '../node/status/backup-scheduler.js';
 import { secretRoutes } from '../operations/routes/secret-routes.js';
-import type { Diagnostics } from '../operations/routes/support-routes.js';
 import { urgentRoutes } from '../transport/routes/urgent-routes.js';
 
 /** What the routes of the node and of operations find in `call.server`. */

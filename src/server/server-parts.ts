@@ -6,8 +6,7 @@ import type { Config } from '../config/config.js';
 import { ownFolder } from '../config/own-folder.js';
 import { JobMetrics } from '../operations/metrics/job-metrics.js';
 import { StoreMetrics } from '../operations/metrics/store-metrics.js';
-import { Certificates } from '../transport/network/certificates.js';
-import type { PortCertificates } from '../transport/network/certificates.js';
+import { Certificates, type PortCertificates } from '../transport/network/certificates.js';
 import type { RecentLog } from '../process/recent-log.js';
 import { restoreAdvice } from '../operations/backup/restore-advice.js';
 

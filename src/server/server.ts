@@ -4,8 +4,7 @@ import type { Chat } from '../features/create-chat.js';
 import type { Store } from '../storage/kv/store.js';
 import type { Acme } from '../node/acme/acme.js';
 import type { Config } from '../config/config.js';
-import { configuredSecrets } from '../config/configured-secrets.js';
-import type { ConfiguredSecrets } from '../config/configured-secrets.js';
+import { configuredSecrets, type ConfiguredSecrets } from '../config/configured-secrets.js';
 import type { ClusterZone } from '../node/dns/cluster-zone.js';
 import { WebFiles } from '../transport/http/web-files.js';
 import { longestRoundTrip } from '../node/leadership/topology.js';
@@ -27,13 +26,11 @@ import { Components, together } from './components.js';
 import { Monitoring } from './monitoring.js';
 import { Ports } from './ports.js';
 import { Readiness } from './readiness.js';
-import { isLocalRequest } from '../rpc/local-access.js';
-import type { RequestSource } from '../rpc/local-access.js';
+import { isLocalRequest, type RequestSource } from '../rpc/local-access.js';
 import type { RouteServer } from './routes.js';
 import { RunningChat } from './running-chat.js';
 import { ServedStore } from './served-store.js';
-import { closeCertificates, openParts } from './server-parts.js';
-import type { ServerOptions, ServerParts } from './server-parts.js';
+import { closeCertificates, openParts, type ServerOptions, type ServerParts } from './server-parts.js';
 
 /** The composition root: the list of components, and what routes see of them. */
 export class HoldfastServer implements RouteServer, WebContext {

@@ -8,8 +8,7 @@ import type { Logins } from './login/logins.js';
 import { loadInk, render } from './render/ink.js';
 import { Screen } from './render/screen.js';
 import { Root } from './views/views.js';
-import { App } from './workspace/app.js';
-import type { AppDependencies } from './workspace/app.js';
+import { App, type AppDependencies } from './workspace/app.js';
 
 export type TerminalDependencies = {
   readonly logins: Logins;

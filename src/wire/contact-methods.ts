@@ -1,13 +1,14 @@
 // Converts the types of ContactService, for the server and its clients.
 import { timestampMs } from '@bufbuild/protobuf/wkt';
 import * as api from '../api/holdfast/v1/contact_pb.js';
-import { defaultPagingSettings, pagingSettingNames } from '../model/content/contact-methods.js';
-import type {
-  ContactMethod,
-  Contacts,
-  PagingSettings,
-  PagingStatus,
-  ProviderStatus,
+import {
+  defaultPagingSettings,
+  pagingSettingNames,
+  type ContactMethod,
+  type Contacts,
+  type PagingSettings,
+  type PagingStatus,
+  type ProviderStatus,
 } from '../model/content/contact-methods.js';
 import { decodePlain } from './decode-plain.js';
 import { namesOf } from './enum-names.js';

@@ -1,11 +1,14 @@
 // Converts the API's types to plain values, by the descriptors (docs/development/routes.md#plain-values).
-import { create } from '@bufbuild/protobuf';
-import type { DescField, DescMessage, Message, MessageShape } from '@bufbuild/protobuf';
-import { TimestampSchema, timestampMs } from '@bufbuild/protobuf/wkt';
-import type { Timestamp } from '@bufbuild/protobuf/wkt';
+import {
+  create,
+  type DescField,
+  type DescMessage,
+  type Message,
+  type MessageShape,
+} from '@bufbuild/protobuf';
+import { TimestampSchema, timestampMs, type Timestamp } from '@bufbuild/protobuf/wkt';
 import type { Time } from '../model/types.js';
-import { namesOf } from './enum-names.js';
-import type { EnumName } from './enum-names.js';
+import { namesOf, type EnumName } from './enum-names.js';
 
 /** Leaves a field out while it is false, 0 or empty. */
 export const ifSet = Symbol();

@@ -1,11 +1,16 @@
 // Converts plain values to the API's types, by the descriptors (docs/development/routes.md#plain-values).
-import { ScalarType, isMessage } from '@bufbuild/protobuf';
-import type { DescField, DescMessage, DescOneof, Message, MessageInitShape } from '@bufbuild/protobuf';
-import { TimestampSchema, timestampFromMs } from '@bufbuild/protobuf/wkt';
-import type { Timestamp } from '@bufbuild/protobuf/wkt';
+import {
+  ScalarType,
+  isMessage,
+  type DescField,
+  type DescMessage,
+  type DescOneof,
+  type Message,
+  type MessageInitShape,
+} from '@bufbuild/protobuf';
+import { TimestampSchema, timestampFromMs, type Timestamp } from '@bufbuild/protobuf/wkt';
 import type { Time } from '../model/types.js';
-import { namesOf } from './enum-names.js';
-import type { EnumName } from './enum-names.js';
+import { namesOf, type EnumName } from './enum-names.js';
 
 /** Hand-written encoders, by the full name of their message type. */
 type Encoders = Readonly<Record<string, (value: never) => object>>;

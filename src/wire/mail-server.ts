@@ -1,6 +1,9 @@
 import { create } from '@bufbuild/protobuf';
-import { MailEncryption, MailOAuth2Schema } from '../api/holdfast/v1/mail_server_pb.js';
-import type { MailServer as ApiServer } from '../api/holdfast/v1/mail_server_pb.js';
+import {
+  MailEncryption,
+  MailOAuth2Schema,
+  type MailServer as ApiServer,
+} from '../api/holdfast/v1/mail_server_pb.js';
 import type { MailServer } from '../model/content/mail-server.js';
 
 type Fields = Omit<ApiServer, '$typeName' | '$unknown'>;

@@ -1,6 +1,5 @@
 // Converts on-call schedules, for the server and its clients.
-import { timestampMs } from '@bufbuild/protobuf/wkt';
-import type { Timestamp } from '@bufbuild/protobuf/wkt';
+import { timestampMs, type Timestamp } from '@bufbuild/protobuf/wkt';
 import * as api from '../api/holdfast/v1/on_call_pb.js';
 import type {
   EditTiming,

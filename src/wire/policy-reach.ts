@@ -1,7 +1,6 @@
 // Converts the preview of an escalation policy, for the server and its clients.
 import * as api from '../api/holdfast/v1/urgent_pb.js';
-import { reachLists } from '../model/policy-reach.js';
-import type { PolicyReach, ReachList } from '../model/policy-reach.js';
+import { reachLists, type PolicyReach, type ReachList } from '../model/policy-reach.js';
 import { namesOf } from './enum-names.js';
 
 export const hookStates = namesOf(api.StepHookStateSchema);

@@ -1,7 +1,11 @@
 // Converts the types of UrgentService, for the server and its clients.
 import * as api from '../api/holdfast/v1/urgent_pb.js';
-import { defaultPolicy } from '../model/content/urgent.js';
-import type { EscalationPolicy, EscalationRules, SharedPolicy } from '../model/content/urgent.js';
+import {
+  defaultPolicy,
+  type EscalationPolicy,
+  type EscalationRules,
+  type SharedPolicy,
+} from '../model/content/urgent.js';
 import { namesOf } from './enum-names.js';
 
 const urgentSenders = namesOf(api.UrgentSendersSchema);

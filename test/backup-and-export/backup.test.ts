@@ -21,8 +21,7 @@ import { Subscriber, login, say, startChat } from '../testkit/domain/test-chat.j
 import { Pair, step } from '../testkit/models/pair.js';
 import { howOften } from '../testkit/runner/how-often.js';
 import { checkStore } from '../testkit/store/check-store.js';
-import { FaultyStore } from '../testkit/store/faulty-store.js';
-import type { Fate } from '../testkit/store/faulty-store.js';
+import { FaultyStore, type Fate } from '../testkit/store/faulty-store.js';
 import { storeOver } from '../testkit/store/store-over.js';
 
 const nothing = Buffer.alloc(0);

@@ -1,8 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { CoreLine } from '../../src/export-format/export-line.js';
 import { checkExport } from '../../src/data/export/read/read-export.js';
-import type { TransferErrorCode } from '../../src/data/store-io/transfer-error.js';
-import { TransferError } from '../../src/data/store-io/transfer-error.js';
+import { TransferError, type TransferErrorCode } from '../../src/data/store-io/transfer-error.js';
 import { chunksOf, exportText, sealed } from '../testkit/data/transfer.js';
 import { say, startChat } from '../testkit/domain/test-chat.js';
 

@@ -14,8 +14,7 @@ import { groupOf, write } from '../testkit/domain/group-requests.js';
 import { say, startChat } from '../testkit/domain/test-chat.js';
 import { howOften } from '../testkit/runner/how-often.js';
 import { checkStore } from '../testkit/store/check-store.js';
-import { FaultyStore } from '../testkit/store/faulty-store.js';
-import type { Fate } from '../testkit/store/faulty-store.js';
+import { FaultyStore, type Fate } from '../testkit/store/faulty-store.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 import { storeOver } from '../testkit/store/store-over.js';
 

@@ -4,8 +4,7 @@ import { checkExport } from '../../src/data/export/read/read-export.js';
 import { TransferError } from '../../src/data/store-io/transfer-error.js';
 import { chunksOf, exportText, sealed } from '../testkit/data/transfer.js';
 import { startChat } from '../testkit/domain/test-chat.js';
-import { GroupPeople } from '../testkit/models/group-steps.js';
-import type { GroupStep } from '../testkit/models/group-steps.js';
+import { GroupPeople, type GroupStep } from '../testkit/models/group-steps.js';
 
 const steps: readonly GroupStep[] = [
   { type: 'create', who: 'ann', at: 0, whom: 'ben', open: true },

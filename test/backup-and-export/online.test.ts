@@ -5,10 +5,8 @@ import { LmdbMoment } from '../../src/storage/lmdb/lmdb-moment.js';
 import { storeInFolder } from '../testkit/data/backup.js';
 import { bodyOf, exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { startChat } from '../testkit/domain/test-chat.js';
-import { GroupPeople } from '../testkit/models/group-steps.js';
-import type { GroupStep } from '../testkit/models/group-steps.js';
-import { Pair, step } from '../testkit/models/pair.js';
-import type { Step } from '../testkit/models/pair.js';
+import { GroupPeople, type GroupStep } from '../testkit/models/group-steps.js';
+import { Pair, step, type Step } from '../testkit/models/pair.js';
 import { howOften } from '../testkit/runner/how-often.js';
 import { checkStore } from '../testkit/store/check-store.js';
 

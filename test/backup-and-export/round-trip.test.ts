@@ -1,8 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { answersOf, bodyOf, exportText, importText, openStore } from '../testkit/data/transfer.js';
-import { Subscriber, login, password, say, startChat } from '../testkit/domain/test-chat.js';
-import type { TestChat } from '../testkit/domain/test-chat.js';
+import { Subscriber, login, password, say, startChat, type TestChat } from '../testkit/domain/test-chat.js';
 import { Pair, step } from '../testkit/models/pair.js';
 import { howOften } from '../testkit/runner/how-often.js';
 import { checkStore } from '../testkit/store/check-store.js';

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
 import { uncovered } from '../testkit/browser/at-rest.js';
-import { TestBrowser, desktop, phone } from '../testkit/browser/browser.js';
-import type { PersonOptions } from '../testkit/browser/browser.js';
+import { TestBrowser, desktop, phone, type PersonOptions } from '../testkit/browser/browser.js';
 import { menuEntry } from '../testkit/browser/message-menu.js';
 import { errorText, named, regex, t } from '../testkit/browser/texts.js';
 import { violations } from '../testkit/browser/violations.js';

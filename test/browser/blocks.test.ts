@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
 import { uncovered } from '../testkit/browser/at-rest.js';
-import { TestBrowser, phone } from '../testkit/browser/browser.js';
-import type { Person } from '../testkit/browser/browser.js';
+import { TestBrowser, phone, type Person } from '../testkit/browser/browser.js';
 import { chooseFromMenu } from '../testkit/browser/message-menu.js';
 import { named, pattern, t } from '../testkit/browser/texts.js';
 import { connect, join, login } from '../testkit/client/api-client.js';

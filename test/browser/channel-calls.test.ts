@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
-import { TestBrowser } from '../testkit/browser/browser.js';
-import type { Person } from '../testkit/browser/browser.js';
+import { TestBrowser, type Person } from '../testkit/browser/browser.js';
 import { pickPeople } from '../testkit/browser/pick-people.js';
 import { named, t } from '../testkit/browser/texts.js';
 import { violations } from '../testkit/browser/violations.js';

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
 import { emojiButton } from '../testkit/browser/background-parts.js';
-import { TestBrowser, phone } from '../testkit/browser/browser.js';
-import type { PersonOptions } from '../testkit/browser/browser.js';
+import { TestBrowser, phone, type PersonOptions } from '../testkit/browser/browser.js';
 import { chooseFromMenu } from '../testkit/browser/message-menu.js';
 import { recordedFor } from '../testkit/browser/recorded-for.js';
 import { named, t } from '../testkit/browser/texts.js';

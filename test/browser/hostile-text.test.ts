@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
-import { TestBrowser, desktop, phone } from '../testkit/browser/browser.js';
-import type { Person } from '../testkit/browser/browser.js';
+import { TestBrowser, desktop, phone, type Person } from '../testkit/browser/browser.js';
 import { named, t } from '../testkit/browser/texts.js';
 import { connect, join } from '../testkit/client/api-client.js';
 import { startServer } from '../testkit/server/running-server.js';

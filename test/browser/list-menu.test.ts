@@ -1,8 +1,7 @@
 import { expect, it } from 'vitest';
 import { atRest, pressAtRest } from '../testkit/browser/at-rest.js';
 import { fetchedParts } from '../testkit/browser/background-parts.js';
-import { TestBrowser, phone, refusedCall } from '../testkit/browser/browser.js';
-import type { Person } from '../testkit/browser/browser.js';
+import { TestBrowser, phone, refusedCall, type Person } from '../testkit/browser/browser.js';
 import { named, pattern, regex, t } from '../testkit/browser/texts.js';
 import { connect, join } from '../testkit/client/api-client.js';
 import { shared } from '../testkit/lifetime.js';

@@ -1,8 +1,7 @@
 import sharp from 'sharp';
 import { expect, it } from 'vitest';
 import { emojiButton } from '../testkit/browser/background-parts.js';
-import { TestBrowser, phone } from '../testkit/browser/browser.js';
-import type { PersonOptions } from '../testkit/browser/browser.js';
+import { TestBrowser, phone, type PersonOptions } from '../testkit/browser/browser.js';
 import { recordedFor } from '../testkit/browser/recorded-for.js';
 import { named, pattern, regex, t } from '../testkit/browser/texts.js';
 import { violations } from '../testkit/browser/violations.js';

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Locator } from 'playwright-core';
-import { TestBrowser, phone } from '../testkit/browser/browser.js';
-import type { PersonOptions } from '../testkit/browser/browser.js';
+import { TestBrowser, phone, type PersonOptions } from '../testkit/browser/browser.js';
 import { menuEntry, openMessageMenu } from '../testkit/browser/message-menu.js';
 import { named, t } from '../testkit/browser/texts.js';
 import { violations } from '../testkit/browser/violations.js';

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
 import { backgroundParts } from '../testkit/browser/background-parts.js';
-import { TestBrowser, phone } from '../testkit/browser/browser.js';
-import type { Person } from '../testkit/browser/browser.js';
+import { TestBrowser, phone, type Person } from '../testkit/browser/browser.js';
 import { violations } from '../testkit/browser/violations.js';
 import { connect, join, login } from '../testkit/client/api-client.js';
 import { shared } from '../testkit/lifetime.js';

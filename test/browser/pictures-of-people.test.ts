@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
-import { TestBrowser } from '../testkit/browser/browser.js';
-import type { Person } from '../testkit/browser/browser.js';
+import { TestBrowser, type Person } from '../testkit/browser/browser.js';
 import { named, t } from '../testkit/browser/texts.js';
 import { picture } from '../testkit/data/media.js';
 import { shared } from '../testkit/lifetime.js';

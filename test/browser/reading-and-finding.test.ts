@@ -1,8 +1,7 @@
 import { expect, it } from 'vitest';
 import { atRest } from '../testkit/browser/at-rest.js';
 import { emojiButton } from '../testkit/browser/background-parts.js';
-import { TestBrowser } from '../testkit/browser/browser.js';
-import type { PersonOptions } from '../testkit/browser/browser.js';
+import { TestBrowser, type PersonOptions } from '../testkit/browser/browser.js';
 import { named, pattern, t } from '../testkit/browser/texts.js';
 import { connect, join } from '../testkit/client/api-client.js';
 import { shared } from '../testkit/lifetime.js';

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
-import { TestBrowser } from '../testkit/browser/browser.js';
-import type { PersonOptions } from '../testkit/browser/browser.js';
+import { TestBrowser, type PersonOptions } from '../testkit/browser/browser.js';
 import { chooseEntry, menuEntry } from '../testkit/browser/message-menu.js';
 import { named, t } from '../testkit/browser/texts.js';
 import { connect, join, password } from '../testkit/client/api-client.js';

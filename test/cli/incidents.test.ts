@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
-import { objects, startPeople } from '../testkit/cli/cli-people.js';
-import type { Person } from '../testkit/cli/cli-people.js';
+import { objects, startPeople, type Person } from '../testkit/cli/cli-people.js';
 
 /** `line` is split at spaces, and `more` are whole arguments. */
 function commandsOf({ run }: Person) {

@@ -3,8 +3,7 @@ import { mkdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { CommandLine } from '../testkit/cli/command-line.js';
-import { ManagedCluster, ManagedNode, succeeded } from '../testkit/cluster/managed-cluster.js';
-import type { Result } from '../testkit/cluster/managed-cluster.js';
+import { ManagedCluster, ManagedNode, succeeded, type Result } from '../testkit/cluster/managed-cluster.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
 const timeout = 400_000;

@@ -5,8 +5,7 @@ import { eventually } from '../../harness/deadline.js';
 import { namesHost } from '../../src/cluster/certs/node-certificate.js';
 import { PkiFolder } from '../../src/cluster/certs/pki-folder.js';
 import { freePorts } from '../../harness/free-port.js';
-import { ManagedCluster, succeeded } from '../testkit/cluster/managed-cluster.js';
-import type { ManagedNode } from '../testkit/cluster/managed-cluster.js';
+import { ManagedCluster, succeeded, type ManagedNode } from '../testkit/cluster/managed-cluster.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
 const timeout = 300_000;

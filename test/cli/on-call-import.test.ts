@@ -8,8 +8,7 @@ import { exists } from '../../src/platform/folder/exists.js';
 import { day, minute } from '../../src/platform/time/durations.js';
 import { objects, startPeople } from '../testkit/cli/cli-people.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
-import { MockOpsgenie } from '../testkit/pagers/mock-opsgenie.js';
-import type { Recipient } from '../testkit/pagers/mock-opsgenie.js';
+import { MockOpsgenie, type Recipient } from '../testkit/pagers/mock-opsgenie.js';
 import type { MockPager } from '../testkit/pagers/mock-pager.js';
 import { MockPagerDuty } from '../testkit/pagers/mock-pagerduty.js';
 import {

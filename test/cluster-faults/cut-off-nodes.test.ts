@@ -6,8 +6,7 @@ import { eventually } from '../../harness/deadline.js';
 import { openLocalEtcd } from '../../src/operations/operator/local-etcd.js';
 import { untilAvailable } from '../testkit/client/until-available.js';
 import { Load } from '../testkit/cluster/load.js';
-import { TestCluster } from '../testkit/cluster/test-cluster.js';
-import type { TestNode } from '../testkit/cluster/test-cluster.js';
+import { TestCluster, type TestNode } from '../testkit/cluster/test-cluster.js';
 import { shared } from '../testkit/lifetime.js';
 import { itLong } from '../testkit/runner/how-often.js';
 

@@ -8,8 +8,7 @@ import type { withToken } from '../testkit/client/api-client.js';
 import { joinSurely, patient } from '../testkit/client/patient-client.js';
 import { untilAvailable } from '../testkit/client/until-available.js';
 import { readWeb, uploadWeb } from '../testkit/client/web-files.js';
-import { TestCluster } from '../testkit/cluster/test-cluster.js';
-import type { TestNode } from '../testkit/cluster/test-cluster.js';
+import { TestCluster, type TestNode } from '../testkit/cluster/test-cluster.js';
 
 /** Parts of words and names, and what they lead to: a text, or the name of a file. */
 const sought = [

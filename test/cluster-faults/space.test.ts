@@ -8,8 +8,7 @@ import { pageWhileFull } from '../testkit/client/page-while-full.js';
 import { joinSurely } from '../testkit/client/patient-client.js';
 import { repeated } from '../testkit/client/repeated.js';
 import { untilAvailable } from '../testkit/client/until-available.js';
-import { TestCluster } from '../testkit/cluster/test-cluster.js';
-import type { TestNode } from '../testkit/cluster/test-cluster.js';
+import { TestCluster, type TestNode } from '../testkit/cluster/test-cluster.js';
 import { metricOf as metric } from '../testkit/hosts/operator-view.js';
 
 const quota = 16 * 1_024 * 1_024;

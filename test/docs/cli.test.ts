@@ -1,7 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { allNodes, commandTree } from '../../src/cli/commands/completion/command-tree.js';
-import type { CommandNode } from '../../src/cli/commands/completion/command-tree.js';
+import { allNodes, commandTree, type CommandNode } from '../../src/cli/commands/completion/command-tree.js';
 import { exitStatus } from '../../src/cli/errors/cli-error.js';
 import { createProgram } from '../../src/cli/program.js';
 

@@ -5,8 +5,7 @@ import { partitions } from '../../src/chat/tables/partitions.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import { ServiceClock } from '../../src/node/clock/service-clock.js';
 import { actorOf, joinAs, operator, startService } from '../testkit/domain/admin.js';
-import { allPages, password, plainHasher, silentLogger } from '../testkit/domain/test-chat.js';
-import type { TestChat } from '../testkit/domain/test-chat.js';
+import { allPages, password, plainHasher, silentLogger, type TestChat } from '../testkit/domain/test-chat.js';
 
 const day = 86_400_000;
 

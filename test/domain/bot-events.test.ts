@@ -7,9 +7,11 @@ import type { EventLoss } from '../../src/features/integrations/bots/event-queue
 import { maxUnconfirmed } from '../../src/features/integrations/bots/event-queue/event-queue.js';
 import { confirmTimeout } from '../../src/features/integrations/bots/event-queue/held-events.js';
 import { noHookClient } from '../../src/features/integrations/bots/outgoing-hooks/hook-client.js';
-import type { QueuedEventRecord } from '../../src/features/integrations/bots/event-queue/bot-event-tables.js';
 import { kindOf } from '../../src/data/backup/backup-kind.js';
-import { botEventTables } from '../../src/features/integrations/bots/event-queue/bot-event-tables.js';
+import {
+  botEventTables,
+  type QueuedEventRecord,
+} from '../../src/features/integrations/bots/event-queue/bot-event-tables.js';
 import { hour, minute, startBotWorld } from '../testkit/domain/bots.js';
 import { groupOf, write } from '../testkit/domain/group-requests.js';
 import { checkStore } from '../testkit/store/check-store.js';

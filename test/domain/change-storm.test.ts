@@ -11,8 +11,7 @@ import { startChat } from '../testkit/domain/test-chat.js';
 import { MessageCopy, readAll } from '../testkit/models/message-copy.js';
 import { eachStorm } from '../testkit/runner/storms.js';
 import { auditChanges } from '../testkit/store/change-audit.js';
-import { FaultyStore } from '../testkit/store/faulty-store.js';
-import type { Fate } from '../testkit/store/faulty-store.js';
+import { FaultyStore, type Fate } from '../testkit/store/faulty-store.js';
 import { LaggingReplica, withBarriers } from '../testkit/store/lagging-replica.js';
 import { MemoryStore, unevenly } from '../testkit/store/memory-store.js';
 

@@ -3,10 +3,13 @@ import { twilioState } from '../../src/adapters/phones/twilio-states.js';
 import { readRows } from '../../src/chat/store-access/read-rows.js';
 import { transact } from '../../src/chat/store-access/transaction.js';
 import { tables } from '../../src/chat/tables/tables.js';
-import { readAllRecipients, updateMethod } from '../../src/features/paging/contact-methods/contact-rows.js';
+import {
+  readAllRecipients,
+  updateMethod,
+  readContacts,
+} from '../../src/features/paging/contact-methods/contact-rows.js';
 import type { PageState } from '../../src/features/paging/contact-methods/paging-providers.js';
 import { parseReply } from '../../src/features/paging/contact-methods/reply-codes.js';
-import { readContacts } from '../../src/features/paging/contact-methods/contact-rows.js';
 import { contactTables } from '../../src/features/paging/contact-methods/tables.js';
 import type { ContactKind } from '../../src/model/content/urgent-timeline.js';
 import { pagingConditions } from '../../src/operations/health/paging-conditions.js';

@@ -3,8 +3,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Rotation } from '../../src/chat/people/rotation.js';
 import { toStoredLayer } from '../../src/features/paging/on-call/stored-layer.js';
-import { restrictionPresets } from '../../src/model/content/on-call.js';
-import type { Layer } from '../../src/model/content/on-call.js';
+import { restrictionPresets, type Layer } from '../../src/model/content/on-call.js';
 import { WallClock } from '../../src/platform/time/wall-clock.js';
 import { continuedStart } from '../../web/src/on-call/schedules/editor/continued-start.js';
 

@@ -4,8 +4,8 @@ import type { DirectoryPerson } from '../../src/chat/auth/sessions/login-sources
 import {
   DirectoryError,
   directoryId,
+  type Directory,
 } from '../../src/features/identity/single-sign-on/identities/directory.js';
-import type { Directory } from '../../src/features/identity/single-sign-on/identities/directory.js';
 import { IdentityLinks } from '../../src/features/identity/single-sign-on/identities/identity-links.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import { operator, reasonOf } from '../testkit/domain/admin.js';

@@ -1,8 +1,7 @@
 import { create } from '@bufbuild/protobuf';
 import { expect, it } from 'vitest';
 import { EscalationPolicySchema } from '../../src/api/holdfast/v1/urgent_pb.js';
-import { defaultPolicy } from '../../src/model/content/urgent.js';
-import type { EscalationStep } from '../../src/model/content/urgent.js';
+import { defaultPolicy, type EscalationStep } from '../../src/model/content/urgent.js';
 import { encodePlain } from '../../src/wire/encode-plain.js';
 import { decodePolicy } from '../../src/wire/urgent.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';

@@ -9,8 +9,7 @@ import type { Store } from '../../src/storage/kv/store.js';
 import { groupOf, membersOf, write } from '../testkit/domain/group-requests.js';
 import { password, startChat } from '../testkit/domain/test-chat.js';
 import { auditChanges } from '../testkit/store/change-audit.js';
-import { FaultyStore } from '../testkit/store/faulty-store.js';
-import type { Fate } from '../testkit/store/faulty-store.js';
+import { FaultyStore, type Fate } from '../testkit/store/faulty-store.js';
 import { allRows, auditGroups } from '../testkit/store/group-audit.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 

@@ -15,8 +15,11 @@ import { ExportFolder } from '../../src/features/integrations/import-jobs/export
 import { packReport } from '../../src/features/integrations/import-jobs/job-documents.js';
 import { jobTimes } from '../../src/features/integrations/import-jobs/job-state.js';
 import { importJobTables } from '../../src/features/integrations/import-jobs/tables.js';
-import { noImportChoices } from '../../src/model/importing/import-job.js';
-import type { ImportJobReport, ImportJobState } from '../../src/model/importing/import-job.js';
+import {
+  noImportChoices,
+  type ImportJobReport,
+  type ImportJobState,
+} from '../../src/model/importing/import-job.js';
 import type { Importer } from '../../src/model/importing/importer.js';
 import type { ImportTarget } from '../../src/model/imports.js';
 import { patientTarget } from '../../src/operations/import-process/patient-target.js';

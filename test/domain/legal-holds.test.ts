@@ -8,8 +8,7 @@ import type { Commit } from '../../src/storage/kv/store.js';
 import { actorOf, joinAs, operator, reasonOf, startService } from '../testkit/domain/admin.js';
 import { groupOf, textsOf, write } from '../testkit/domain/group-requests.js';
 import { sentBy } from '../testkit/domain/sent-by.js';
-import { password, say, startChat } from '../testkit/domain/test-chat.js';
-import type { TestChat } from '../testkit/domain/test-chat.js';
+import { password, say, startChat, type TestChat } from '../testkit/domain/test-chat.js';
 import { storeOver } from '../testkit/store/store-over.js';
 
 it('keep what people delete, out of sight, for as long as there is one', async () => {

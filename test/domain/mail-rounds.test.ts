@@ -2,8 +2,10 @@ import { expect, it, vi } from 'vitest';
 import { SmtpMail } from '../../src/adapters/smtp/smtp-mail.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import { Mailer } from '../../src/features/messaging/notifications/email/mailer.js';
-import { MailJob } from '../../src/features/messaging/notifications/email/mail-job.js';
-import type { MailJobDependencies } from '../../src/features/messaging/notifications/email/mail-job.js';
+import {
+  MailJob,
+  type MailJobDependencies,
+} from '../../src/features/messaging/notifications/email/mail-job.js';
 import type { MailService } from '../../src/features/messaging/notifications/email/mail-service.js';
 import { mailTables } from '../../src/features/messaging/notifications/email/mail-tables.js';
 import { tables } from '../../src/chat/tables/tables.js';

@@ -9,8 +9,7 @@ import { setUpEncryption } from '../testkit/domain/encryption.js';
 import { groupOf } from '../testkit/domain/group-requests.js';
 import { password, say, startChat } from '../testkit/domain/test-chat.js';
 import { ThreadCalls } from '../testkit/domain/thread-calls.js';
-import { MailServer } from '../testkit/external/mail-server.js';
-import type { MailTrouble } from '../testkit/external/mail-server.js';
+import { MailServer, type MailTrouble } from '../testkit/external/mail-server.js';
 
 const minute = 60_000;
 const hour = 60 * minute;

@@ -2,8 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { actorOf, joinAs, operator, reasonOf, startService } from '../testkit/domain/admin.js';
-import { login, password, say, startChat } from '../testkit/domain/test-chat.js';
-import type { TestChat } from '../testkit/domain/test-chat.js';
+import { login, password, say, startChat, type TestChat } from '../testkit/domain/test-chat.js';
 
 const page = { pageSize: 0, pageToken: '' };
 

@@ -23,8 +23,7 @@ import { exportText } from '../testkit/data/transfer.js';
 import { actorOf, joinAs, operator, reasonOf, startService } from '../testkit/domain/admin.js';
 import { Subscriber, login, say, startChat } from '../testkit/domain/test-chat.js';
 import { howOften } from '../testkit/runner/how-often.js';
-import { FaultyStore } from '../testkit/store/faulty-store.js';
-import type { Fate } from '../testkit/store/faulty-store.js';
+import { FaultyStore, type Fate } from '../testkit/store/faulty-store.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 
 const deck = 'deck/2020-09-13.json';

@@ -11,8 +11,8 @@ import {
   total,
   zipBytes,
   zipOf,
+  type Files,
 } from '../testkit/data/imports.js';
-import type { Files } from '../testkit/data/imports.js';
 import { startService } from '../testkit/domain/admin.js';
 import { filesOnDisk } from '../testkit/domain/files.js';
 import { startChat } from '../testkit/domain/test-chat.js';

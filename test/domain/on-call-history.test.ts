@@ -4,8 +4,13 @@ import { ChatError } from '../../src/chat/errors/chat-error.js';
 import { transact } from '../../src/chat/store-access/transaction.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import { onCallTables } from '../../src/features/paging/on-call/tables.js';
-import { restrictionPresets, scheduleLimits } from '../../src/model/content/on-call.js';
-import type { EditTiming, Layer, ScheduleSettings } from '../../src/model/content/on-call.js';
+import {
+  restrictionPresets,
+  scheduleLimits,
+  type EditTiming,
+  type Layer,
+  type ScheduleSettings,
+} from '../../src/model/content/on-call.js';
 import { backupOf, restoreText, storeInFolder } from '../testkit/data/backup.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { operator } from '../testkit/domain/admin.js';

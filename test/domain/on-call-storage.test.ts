@@ -1,8 +1,7 @@
 import { expect, it } from 'vitest';
 import { transact } from '../../src/chat/store-access/transaction.js';
 import { tables } from '../../src/chat/tables/tables.js';
-import { scheduleLimits } from '../../src/model/content/on-call.js';
-import type { Layer, ScheduleSettings } from '../../src/model/content/on-call.js';
+import { scheduleLimits, type Layer, type ScheduleSettings } from '../../src/model/content/on-call.js';
 import { backupOf, restoreText, storeInFolder } from '../testkit/data/backup.js';
 import { openStore } from '../testkit/data/transfer.js';
 import { actorOf, operator } from '../testkit/domain/admin.js';

@@ -7,12 +7,10 @@ import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import type { Store } from '../../src/storage/kv/store.js';
 import { groupOf, membersOf, textsOf, write } from '../testkit/domain/group-requests.js';
-import { say, startChat } from '../testkit/domain/test-chat.js';
-import type { TestChat } from '../testkit/domain/test-chat.js';
+import { say, startChat, type TestChat } from '../testkit/domain/test-chat.js';
 import { WriterLink } from '../testkit/network/writer-link.js';
 import { eachStorm } from '../testkit/runner/storms.js';
-import type { Fate } from '../testkit/store/faulty-store.js';
-import { FaultyStore } from '../testkit/store/faulty-store.js';
+import { FaultyStore, type Fate } from '../testkit/store/faulty-store.js';
 import { MemoryStore, unevenly } from '../testkit/store/memory-store.js';
 import { storeOver } from '../testkit/store/store-over.js';
 

@@ -23,8 +23,7 @@ import {
   sendMany,
 } from '../testkit/domain/packs.js';
 import { silentLogger, startChat } from '../testkit/domain/test-chat.js';
-import { FaultyStore } from '../testkit/store/faulty-store.js';
-import type { Fate } from '../testkit/store/faulty-store.js';
+import { FaultyStore, type Fate } from '../testkit/store/faulty-store.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 import { storeOver } from '../testkit/store/store-over.js';
 

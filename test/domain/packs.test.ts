@@ -22,8 +22,14 @@ import {
   sendMany,
 } from '../testkit/domain/packs.js';
 import { directIndex } from '../testkit/domain/search-index.js';
-import { Subscriber, plainHasher, say, silentLogger, startChat } from '../testkit/domain/test-chat.js';
-import type { TestClock } from '../testkit/domain/test-chat.js';
+import {
+  Subscriber,
+  plainHasher,
+  say,
+  silentLogger,
+  startChat,
+  type TestClock,
+} from '../testkit/domain/test-chat.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 import { storeOver } from '../testkit/store/store-over.js';
 

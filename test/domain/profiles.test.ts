@@ -3,8 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { newAccountId } from '../../src/chat/context/ids.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
-import { allPages, login, password, startChat } from '../testkit/domain/test-chat.js';
-import type { TestChat } from '../testkit/domain/test-chat.js';
+import { allPages, login, password, startChat, type TestChat } from '../testkit/domain/test-chat.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 
 const refusal = (reason: string) => ({ name: 'ChatError', reason });

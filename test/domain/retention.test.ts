@@ -13,8 +13,7 @@ import { retentionTables } from '../../src/features/workspace/retention/tables.j
 import { ServiceClock } from '../../src/node/clock/service-clock.js';
 import { EtcdStore } from '../../src/storage/etcd/etcd-store.js';
 import { isWithin } from '../../src/storage/kv/key-codec.js';
-import type { KeyRange } from '../../src/storage/kv/store.js';
-import type { Store } from '../../src/storage/kv/store.js';
+import type { KeyRange, Store } from '../../src/storage/kv/store.js';
 import { LmdbStore } from '../../src/storage/lmdb/lmdb-store.js';
 import { backupOf, restoreText, storeInFolder } from '../testkit/data/backup.js';
 import { reasonOf } from '../testkit/domain/admin.js';

@@ -9,8 +9,7 @@ import { bodyOf, exportText, importText, openStore } from '../testkit/data/trans
 import { operator } from '../testkit/domain/admin.js';
 import { groupOf } from '../testkit/domain/group-requests.js';
 import { Subscriber, login, password, startChat, say } from '../testkit/domain/test-chat.js';
-import { FaultyStore } from '../testkit/store/faulty-store.js';
-import type { Fate } from '../testkit/store/faulty-store.js';
+import { FaultyStore, type Fate } from '../testkit/store/faulty-store.js';
 import { markRewound } from '../testkit/store/mark-rewound.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 import { storeOver } from '../testkit/store/store-over.js';

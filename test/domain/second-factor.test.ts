@@ -1,7 +1,6 @@
 import { isoCBOR } from '@simplewebauthn/server/helpers';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { SecondStepNeeded } from '../../src/chat/auth/second-factor/second-step.js';
-import type { SecondStepResponse } from '../../src/chat/auth/second-factor/second-step.js';
+import { SecondStepNeeded, type SecondStepResponse } from '../../src/chat/auth/second-factor/second-step.js';
 import type { Caller } from '../../src/chat/context/types.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import { readRow } from '../../src/chat/store-access/read-rows.js';
@@ -10,8 +9,7 @@ import type { Chat } from '../../src/features/create-chat.js';
 import type { Store } from '../../src/storage/kv/store.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { actorOf } from '../testkit/domain/admin.js';
-import { login, password, startChat } from '../testkit/domain/test-chat.js';
-import type { TestClock } from '../testkit/domain/test-chat.js';
+import { login, password, startChat, type TestClock } from '../testkit/domain/test-chat.js';
 import { appCode } from '../testkit/external/authenticator-app.js';
 import { SoftPasskey } from '../testkit/external/soft-passkey.js';
 

@@ -12,8 +12,7 @@ import { BarrierStore, withReadBarrier } from '../../src/storage/kv/read-barrier
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { operator, reasonOf, startService } from '../testkit/domain/admin.js';
 import { minute, startBotWorld } from '../testkit/domain/bots.js';
-import { login, password, say, startChat } from '../testkit/domain/test-chat.js';
-import type { TestChat } from '../testkit/domain/test-chat.js';
+import { login, password, say, startChat, type TestChat } from '../testkit/domain/test-chat.js';
 import { startChannels } from '../testkit/domain/urgent-channels.js';
 import { appCode } from '../testkit/external/authenticator-app.js';
 import { SoftPasskey } from '../testkit/external/soft-passkey.js';

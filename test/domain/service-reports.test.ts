@@ -6,8 +6,7 @@ import { decodeKey } from '../../src/storage/kv/key-codec.js';
 import type { Store } from '../../src/storage/kv/store.js';
 import { actorOf, joinAs, operator, reasonOf, startService } from '../testkit/domain/admin.js';
 import { groupOf, write } from '../testkit/domain/group-requests.js';
-import { allPages, password, say, startChat } from '../testkit/domain/test-chat.js';
-import type { TestChat } from '../testkit/domain/test-chat.js';
+import { allPages, password, say, startChat, type TestChat } from '../testkit/domain/test-chat.js';
 import { dyingAfter } from '../testkit/store/faulty-store.js';
 import { storeOver } from '../testkit/store/store-over.js';
 

@@ -1,8 +1,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { SmtpMail } from '../../src/adapters/smtp/smtp-mail.js';
-import { TokenFile } from '../../src/adapters/smtp/token-file.js';
-import type { SavedTokens } from '../../src/adapters/smtp/token-file.js';
+import { TokenFile, type SavedTokens } from '../../src/adapters/smtp/token-file.js';
 import { testEmail } from '../../src/features/messaging/notifications/email/email-templates.js';
 import { DeliveryHealth } from '../../src/operations/health/delivery-health.js';
 import { MailServer } from '../testkit/external/mail-server.js';

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
 import { checkPaging } from '../../src/operations/doctor/checks/paging.js';
-import { MockTwilio } from '../testkit/external/twilio.js';
-import type { TwilioItem } from '../testkit/external/twilio.js';
+import { MockTwilio, type TwilioItem } from '../testkit/external/twilio.js';
 import { codesOf } from '../testkit/server/doctor-context.js';
 import { goodToken, never, pagingConfig, pagingNode } from '../testkit/server/paging-node.js';
 

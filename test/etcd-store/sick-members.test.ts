@@ -16,8 +16,7 @@ import { SocketAddress } from '../../src/cluster/etcd-supervisor/socket-address.
 import { CommandLine } from '../testkit/cli/command-line.js';
 import { password, refusalOf } from '../testkit/client/api-client.js';
 import { joinSurely } from '../testkit/client/patient-client.js';
-import { TestCluster } from '../testkit/cluster/test-cluster.js';
-import type { TestNode } from '../testkit/cluster/test-cluster.js';
+import { TestCluster, type TestNode } from '../testkit/cluster/test-cluster.js';
 import { shared } from '../testkit/lifetime.js';
 import { itLong } from '../testkit/runner/how-often.js';
 import { hangDisk } from '../testkit/server/failing-disk.js';

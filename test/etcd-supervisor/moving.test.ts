@@ -4,8 +4,7 @@ import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { freePorts } from '../../harness/free-port.js';
 import { NodeFolder } from '../../src/cluster/etcd-supervisor/node-folder.js';
-import { EngineCluster } from '../testkit/etcd/engine-cluster.js';
-import type { EngineSettings } from '../testkit/etcd/engine-cluster.js';
+import { EngineCluster, type EngineSettings } from '../testkit/etcd/engine-cluster.js';
 import { get, putSurely } from '../testkit/etcd/etcd-keys.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 

@@ -2,11 +2,9 @@ import { onTestFinished } from 'vitest';
 import { AccountService } from '../../src/api/holdfast/v1/account_pb.js';
 import { MessageService } from '../../src/api/holdfast/v1/message_pb.js';
 import { unary } from '../../src/rpc/route.js';
-import { RawExchange, frameOf } from '../testkit/client/raw-exchange.js';
-import type { ExchangeTransportName } from '../testkit/client/raw-exchange.js';
+import { RawExchange, frameOf, type ExchangeTransportName } from '../testkit/client/raw-exchange.js';
 import { password, startChat } from '../testkit/domain/test-chat.js';
-import { openPorts } from '../testkit/server/chat-ports.js';
-import type { PortOptions } from '../testkit/server/chat-ports.js';
+import { openPorts, type PortOptions } from '../testkit/server/chat-ports.js';
 import { uncheckedSession } from '../testkit/server/stub-policy.js';
 
 export const { sendMessage, subscribe } = MessageService.method;

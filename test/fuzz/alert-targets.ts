@@ -21,10 +21,8 @@ import { heartbeatLimits, heartbeatPath } from '../../src/model/content/monitors
 import { mentionedIn } from '../../src/model/markup/mentions.js';
 import { slackWorkspace } from '../testkit/client/slack-workspace.js';
 import { rule } from '../testkit/domain/integrations.js';
-import { anyText, damaged, varied } from './mutator.js';
-import type { Random } from './mutator.js';
-import { unlessRefused } from './target.js';
-import type { Target } from './target.js';
+import { anyText, damaged, varied, type Random } from './mutator.js';
+import { unlessRefused, type Target } from './target.js';
 
 const text = '*Disk* `full` @ann <@ben> [a](https://a.example/@cat) ```x';
 const details = { env: 'prod', token: 'abc', nested: { list: [1, text] }, num_firing: 2 };

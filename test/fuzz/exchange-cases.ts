@@ -1,10 +1,7 @@
-import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
-import type { MessageInitShape } from '@bufbuild/protobuf';
-import { exchangePath } from '../../robustness/clients/transports/channel.js';
-import type { Link, LinkListener } from '../../robustness/clients/transports/channel.js';
+import { create, fromBinary, toBinary, type MessageInitShape } from '@bufbuild/protobuf';
+import { exchangePath, type Link, type LinkListener } from '../../robustness/clients/transports/channel.js';
 import { ExchangeRequestSchema, ExchangeResponseSchema } from '../../src/api/holdfast/v1/stream_pb.js';
-import { mutate } from './mutator.js';
-import type { Random } from './mutator.js';
+import { mutate, type Random } from './mutator.js';
 
 type Method = { readonly path: string; readonly binary: Buffer };
 

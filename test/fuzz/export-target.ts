@@ -8,8 +8,7 @@ import { rule } from '../testkit/domain/integrations.js';
 import { step } from '../testkit/domain/urgent-group.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 import { varied } from './mutator.js';
-import { unlessRefused } from './target.js';
-import type { Target } from './target.js';
+import { unlessRefused, type Target } from './target.js';
 
 /** Lines with other values under a correct checksum, as after an edit. What is imported can be exported again. */
 export async function exportLinesTarget(): Promise<Target> {

@@ -16,8 +16,7 @@ import { pictureTarget } from './picture-target.js';
 import { serverTargets } from './server-targets.js';
 import { slackTargets } from './slack-targets.js';
 import { storageTargets } from './storage-targets.js';
-import { runCase, runCases } from './target.js';
-import type { Target } from './target.js';
+import { runCase, runCases, type Target } from './target.js';
 import { typedTargets } from './typed-targets.js';
 
 // `npm run fuzz` sets these; a test without them takes a few seconds, and the same cases each time.

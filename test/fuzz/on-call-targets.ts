@@ -19,8 +19,7 @@ import {
   samplePeople,
 } from '../testkit/pagers/sample-accounts.js';
 import { Random, anyText, varied } from './mutator.js';
-import { unlessRefused } from './target.js';
-import type { Target } from './target.js';
+import { unlessRefused, type Target } from './target.js';
 
 const manual = readFileSync(new URL('../../docs/user/on-call-file.md', import.meta.url), 'utf8');
 const files = [

@@ -1,10 +1,7 @@
 import { once } from 'node:events';
-import { request as httpRequest } from 'node:http';
-import type { IncomingMessage } from 'node:http';
-import { connect as connectHttp2, constants } from 'node:http2';
-import type { ClientHttp2Session } from 'node:http2';
-import { connect as connectTcp, createServer } from 'node:net';
-import type { AddressInfo } from 'node:net';
+import { request as httpRequest, type IncomingMessage } from 'node:http';
+import { connect as connectHttp2, constants, type ClientHttp2Session } from 'node:http2';
+import { connect as connectTcp, createServer, type AddressInfo } from 'node:net';
 import { onTestFinished } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { noLimits } from '../../harness/no-limits.js';
@@ -15,8 +12,7 @@ import { connect, join, login } from '../testkit/client/api-client.js';
 import { startServer } from '../testkit/server/running-server.js';
 import { requestOf } from './bytes-targets.js';
 import { damagedWebSocket, randomFrames, sendFrames } from './exchange-cases.js';
-import { mutate } from './mutator.js';
-import type { Random } from './mutator.js';
+import { mutate, type Random } from './mutator.js';
 import type { Target } from './target.js';
 
 /** Milliseconds that an answer is waited for where there may be none. */

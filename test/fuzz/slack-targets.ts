@@ -4,8 +4,7 @@ import { WebSocket } from 'ws';
 import { noLimits } from '../../harness/no-limits.js';
 import { slackMethods } from '../../src/transport/slack/methods.js';
 import { slackWorkspace } from '../testkit/client/slack-workspace.js';
-import { damaged, mutate, varied } from './mutator.js';
-import type { Random } from './mutator.js';
+import { damaged, mutate, varied, type Random } from './mutator.js';
 import type { Target } from './target.js';
 
 type Envelope = {

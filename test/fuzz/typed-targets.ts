@@ -12,8 +12,7 @@ import { readAddressList } from '../../src/features/identity/email-invitations/a
 import { cronPeriodOf, nextRun } from '../../src/features/paging/monitors/cron-schedule.js';
 import { hour } from '../../src/platform/time/durations.js';
 import { anyText, mutate } from './mutator.js';
-import { unlessRefused } from './target.js';
-import type { Target } from './target.js';
+import { unlessRefused, type Target } from './target.js';
 
 const now = Date.parse('2027-02-10T10:17:42Z');
 

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
 import type { CheckedFinding } from '../../src/operations/doctor/finding.js';
-import { TestCluster } from '../testkit/cluster/test-cluster.js';
-import type { TestNode } from '../testkit/cluster/test-cluster.js';
+import { TestCluster, type TestNode } from '../testkit/cluster/test-cluster.js';
 import { statusOn } from '../testkit/hosts/operator-view.js';
 import { describeOnBed } from '../testkit/hosts/test-bed.js';
 import { program } from '../testkit/server/server-process.js';

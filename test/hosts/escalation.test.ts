@@ -10,8 +10,7 @@ import { patient } from '../testkit/client/patient-client.js';
 import { TestCluster } from '../testkit/cluster/test-cluster.js';
 import { Receiver } from '../testkit/domain/bots.js';
 import { startAlertmanager } from '../testkit/external/alertmanager.js';
-import { PushService } from '../testkit/external/push-service.js';
-import type { PushDevice } from '../testkit/external/push-service.js';
+import { PushService, type PushDevice } from '../testkit/external/push-service.js';
 import { operate } from '../testkit/hosts/operator-view.js';
 import { describeOnBed } from '../testkit/hosts/test-bed.js';
 

@@ -7,14 +7,11 @@ import { expect } from 'vitest';
 import type { Host } from '../../harness/bed/host.js';
 import { launchChromium } from '../../harness/chromium.js';
 import { eventually } from '../../harness/deadline.js';
-import { logIn, openChannel, send } from '../testkit/browser/tab.js';
-import type { Tab } from '../testkit/browser/tab.js';
+import { logIn, openChannel, send, type Tab } from '../testkit/browser/tab.js';
 import { startAlertmanager } from '../testkit/external/alertmanager.js';
-import { lookUp } from '../testkit/hosts/dns-tree.js';
-import type { ResolverKind } from '../testkit/hosts/dns-tree.js';
+import { lookUp, type ResolverKind } from '../testkit/hosts/dns-tree.js';
 import { lifetime } from '../testkit/lifetime.js';
-import { awaitAllReady, makeLeader } from './dns-site.js';
-import type { DnsSite } from './dns-site.js';
+import { awaitAllReady, makeLeader, type DnsSite } from './dns-site.js';
 import { awaitCertificate, chainAt, name, timeout, trustingArgument, url } from './public-site.js';
 
 export type BrowserStarter = (host: Host, dns: DnsSite) => Promise<Tab>;

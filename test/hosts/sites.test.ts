@@ -1,8 +1,7 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { placeOnHosts } from '../../harness/bed/place-on-hosts.js';
 import { GrpcTransports } from '../../src/client-node/grpc-transports.js';
-import { systemClock } from '../../src/client/async/clock.js';
-import type { Clock } from '../../src/client/async/clock.js';
+import { systemClock, type Clock } from '../../src/client/async/clock.js';
 import { ChatClient } from '../../src/client/chat-client.js';
 import { password } from '../testkit/client/api-client.js';
 import { joinSurely, patient } from '../testkit/client/patient-client.js';

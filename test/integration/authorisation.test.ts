@@ -1,9 +1,7 @@
 import { readdirSync } from 'node:fs';
-import { Code, createClient } from '@connectrpc/connect';
-import type { CallOptions, Transport } from '@connectrpc/connect';
+import { Code, createClient, type CallOptions, type Transport } from '@connectrpc/connect';
 import { Http2SessionManager, createConnectTransport, createGrpcTransport } from '@connectrpc/connect-node';
-import { fromBinary } from '@bufbuild/protobuf';
-import type { DescMethod, DescService } from '@bufbuild/protobuf';
+import { fromBinary, type DescMethod, type DescService } from '@bufbuild/protobuf';
 import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { pino } from 'pino';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
@@ -26,8 +24,12 @@ import { RequestLog } from '../../src/rpc/request-log.js';
 import { requireValidUtf8 } from '../../src/rpc/strict-utf8.js';
 import { password, refusalOf } from '../testkit/client/api-client.js';
 import { openApi } from '../testkit/client/openapi.js';
-import { RawExchange, frameOf } from '../testkit/client/raw-exchange.js';
-import type { ExchangeTarget, exchangeTransports } from '../testkit/client/raw-exchange.js';
+import {
+  RawExchange,
+  frameOf,
+  type ExchangeTarget,
+  type exchangeTransports,
+} from '../testkit/client/raw-exchange.js';
 import { operator } from '../testkit/domain/admin.js';
 import { createEncrypted, setUpEncryption } from '../testkit/domain/encryption.js';
 import { directIndex } from '../testkit/domain/search-index.js';

@@ -1,16 +1,21 @@
 import { once } from 'node:events';
-import { request } from 'node:http';
-import type { IncomingMessage } from 'node:http';
-import { connect as connectHttp2 } from 'node:http2';
-import type { IncomingHttpHeaders } from 'node:http2';
+import { request, type IncomingMessage } from 'node:http';
+import { connect as connectHttp2, type IncomingHttpHeaders } from 'node:http2';
 import { gzipSync } from 'node:zlib';
 import { Client, credentials, Metadata } from '@grpc/grpc-js';
 import { createClient } from '@connectrpc/connect';
 import { createConnectTransport } from '@connectrpc/connect-node';
 import { expect, it } from 'vitest';
 import { AccountService } from '../../src/api/holdfast/v1/account_pb.js';
-import { connect, join, login, password, refusalOf, withToken } from '../testkit/client/api-client.js';
-import type { ApiClient } from '../testkit/client/api-client.js';
+import {
+  connect,
+  join,
+  login,
+  password,
+  refusalOf,
+  withToken,
+  type ApiClient,
+} from '../testkit/client/api-client.js';
 import { startServer } from '../testkit/server/running-server.js';
 
 const to = (value: string) => ({ case: 'username' as const, value });

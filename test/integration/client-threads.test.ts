@@ -1,8 +1,7 @@
 import fc from 'fast-check';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
-import { ChatModel } from '../../src/client/chat-model.js';
-import type { ChatModelOptions } from '../../src/client/chat-model.js';
+import { ChatModel, type ChatModelOptions } from '../../src/client/chat-model.js';
 import { ChatSession } from '../../src/client/chat-session.js';
 import { ClientError } from '../../src/client/client-error.js';
 import { Notifier } from '../../src/client/notifications/notifier.js';

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
-import { SearchClient } from '../../src/client/rpc/search-client.js';
-import type { SearchRequest } from '../../src/client/rpc/search-client.js';
+import { SearchClient, type SearchRequest } from '../../src/client/rpc/search-client.js';
 import { EncryptingDevice } from '../testkit/client/encrypting-device.js';
 import { startServer } from '../testkit/server/running-server.js';
 

@@ -3,14 +3,17 @@ import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { Code } from '@connectrpc/connect';
 import { describe, expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
-import { GroupHistory } from '../../src/api/holdfast/v1/conversation_pb.js';
-import type { GetConversationResponse, Message } from '../../src/api/holdfast/v1/conversation_pb.js';
-import { RosterEntrySchema } from '../../src/api/holdfast/v1/encryption_pb.js';
-import type {
-  GetKeysResponse,
-  GetRosterResponse,
-  ListInboxResponse,
-  PersonKeys,
+import {
+  GroupHistory,
+  type GetConversationResponse,
+  type Message,
+} from '../../src/api/holdfast/v1/conversation_pb.js';
+import {
+  RosterEntrySchema,
+  type GetKeysResponse,
+  type GetRosterResponse,
+  type ListInboxResponse,
+  type PersonKeys,
 } from '../../src/api/holdfast/v1/encryption_pb.js';
 import type { ListMessagesResponse } from '../../src/api/holdfast/v1/message_pb.js';
 import { ClientError } from '../../src/client/client-error.js';

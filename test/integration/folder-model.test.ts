@@ -1,6 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { parseCache } from '../../src/client/cache/cached-chat.js';
-import type { CacheStore } from '../../src/client/cache/cached-chat.js';
+import { parseCache, type CacheStore } from '../../src/client/cache/cached-chat.js';
 import { ChatModel } from '../../src/client/chat-model.js';
 import { ChatSession } from '../../src/client/chat-session.js';
 import { FolderClient } from '../../src/client/folders/folder-client.js';

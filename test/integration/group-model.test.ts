@@ -1,7 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
-import { ChatModel } from '../../src/client/chat-model.js';
-import type { ChatModelOptions } from '../../src/client/chat-model.js';
+import { ChatModel, type ChatModelOptions } from '../../src/client/chat-model.js';
 import { ChatSession } from '../../src/client/chat-session.js';
 import { MemoryOutboxStorage } from '../../src/client/outbox/outbox-storage.js';
 import { BlockClient } from '../../src/client/rpc/block-client.js';

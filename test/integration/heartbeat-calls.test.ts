@@ -1,5 +1,4 @@
-import { request } from 'node:http';
-import type { IncomingMessage } from 'node:http';
+import { request, type IncomingMessage } from 'node:http';
 import { expect, it } from 'vitest';
 import { previewUserAgent } from '../../src/adapters/link-previews/web-get.js';
 import { BotClient } from '../../src/client/rpc/bot-client.js';

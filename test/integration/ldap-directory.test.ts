@@ -1,5 +1,4 @@
-import { createServer } from 'node:net';
-import type { AddressInfo, Socket } from 'node:net';
+import { createServer, type AddressInfo, type Socket } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
 import { LdapDirectory } from '../../src/adapters/ldap/ldap-directory.js';
 import type { LdapSettings } from '../../src/adapters/ldap/ldap-settings.js';

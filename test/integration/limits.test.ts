@@ -1,5 +1,4 @@
-import { Code, ConnectError, createClient } from '@connectrpc/connect';
-import type { Interceptor } from '@connectrpc/connect';
+import { Code, ConnectError, createClient, type Interceptor } from '@connectrpc/connect';
 import { Http2SessionManager, createConnectTransport, createGrpcTransport } from '@connectrpc/connect-node';
 import { once } from 'node:events';
 import { connect as connectHttp2 } from 'node:http2';

@@ -2,8 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { status } from '@grpc/grpc-js';
 import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
-import { connect, join, refusalOf } from '../testkit/client/api-client.js';
-import type { ApiClient } from '../testkit/client/api-client.js';
+import { connect, join, refusalOf, type ApiClient } from '../testkit/client/api-client.js';
 import { startServer } from '../testkit/server/running-server.js';
 
 /** One page of /metrics: figures by name and labels. */

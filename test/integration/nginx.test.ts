@@ -1,5 +1,4 @@
-import { createClient } from '@connectrpc/connect';
-import type { Interceptor, Transport } from '@connectrpc/connect';
+import { createClient, type Interceptor, type Transport } from '@connectrpc/connect';
 import { createWritableIterable } from '@connectrpc/connect/protocol';
 import { Http2SessionManager, createConnectTransport, createGrpcTransport } from '@connectrpc/connect-node';
 import { once } from 'node:events';

@@ -1,10 +1,10 @@
-import { toBinary } from '@bufbuild/protobuf';
-import type {
-  DescMessage,
-  DescMethod,
-  DescMethodUnary,
-  MessageInitShape,
-  MessageShape,
+import {
+  toBinary,
+  type DescMessage,
+  type DescMethod,
+  type DescMethodUnary,
+  type MessageInitShape,
+  type MessageShape,
 } from '@bufbuild/protobuf';
 import { createGrpcTransport, Http2SessionManager } from '@connectrpc/connect-node';
 import { expect, it, onTestFinished, vi } from 'vitest';
@@ -14,8 +14,8 @@ import {
   ConversationKind,
   ConversationService,
   MessageSchema,
+  type Message,
 } from '../../src/api/holdfast/v1/conversation_pb.js';
-import type { Message } from '../../src/api/holdfast/v1/conversation_pb.js';
 import { MessageService } from '../../src/api/holdfast/v1/message_pb.js';
 import { PersonalService } from '../../src/api/holdfast/v1/personal_pb.js';
 import { ReminderService } from '../../src/api/holdfast/v1/reminder_pb.js';

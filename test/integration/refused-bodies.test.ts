@@ -9,8 +9,7 @@ import { unary } from '../../src/rpc/route.js';
 import { responsePath } from '../../src/transport/slack/socket-mode/paths.js';
 import { startBotWorld } from '../testkit/domain/bots.js';
 import { makeCertificate, readCertificate } from '../testkit/server/certificates.js';
-import { openPorts } from '../testkit/server/chat-ports.js';
-import type { PortOptions } from '../testkit/server/chat-ports.js';
+import { openPorts, type PortOptions } from '../testkit/server/chat-ports.js';
 
 /** More than the buffers of a connection hold. */
 const body = Buffer.alloc(16 * 1_024 * 1_024, ' ');

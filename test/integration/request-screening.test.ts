@@ -1,7 +1,6 @@
 import { once } from 'node:events';
 import { connect } from 'node:http2';
-import { gzipSync } from 'node:zlib';
-import zlib from 'node:zlib';
+import zlib, { gzipSync } from 'node:zlib';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { AccountService } from '../../src/api/holdfast/v1/account_pb.js';
 import { maxAnonymousBytes } from '../../src/rpc/parse-request.js';

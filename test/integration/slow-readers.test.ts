@@ -1,16 +1,16 @@
-import { request as httpRequest } from 'node:http';
-import type { ClientRequest } from 'node:http';
-import { connect as connectHttp2, constants } from 'node:http2';
-import type { ClientHttp2Stream } from 'node:http2';
+import { request as httpRequest, type ClientRequest } from 'node:http';
+import { connect as connectHttp2, constants, type ClientHttp2Stream } from 'node:http2';
 import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
 import { expect, it, onTestFinished } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { noLimits } from '../../harness/no-limits.js';
 import { StatusSchema } from '../../src/api/google/rpc/status_pb.js';
-import { SubscribeRequestSchema, SubscribeResponseSchema } from '../../src/api/holdfast/v1/message_pb.js';
-import type { SubscribeResponse } from '../../src/api/holdfast/v1/message_pb.js';
-import { connect, join, login } from '../testkit/client/api-client.js';
-import type { ApiClient } from '../testkit/client/api-client.js';
+import {
+  SubscribeRequestSchema,
+  SubscribeResponseSchema,
+  type SubscribeResponse,
+} from '../../src/api/holdfast/v1/message_pb.js';
+import { connect, join, login, type ApiClient } from '../testkit/client/api-client.js';
 import { ServerProcess } from '../testkit/server/server-process.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 

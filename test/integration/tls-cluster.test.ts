@@ -1,8 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { chmod, stat } from 'node:fs/promises';
-import type { IncomingMessage } from 'node:http';
-import { get as getPlain } from 'node:http';
+import { get as getPlain, type IncomingMessage } from 'node:http';
 import { get as getSecure } from 'node:https';
 import { dirname, join as joinPath } from 'node:path';
 import { expect, it } from 'vitest';
@@ -12,8 +11,7 @@ import { listeningPorts, processTree } from '../../harness/process-tree.js';
 import { joinSurely, patient } from '../testkit/client/patient-client.js';
 import { clientOf } from '../testkit/client/chat-user.js';
 import { untilAvailable } from '../testkit/client/until-available.js';
-import { TestCluster } from '../testkit/cluster/test-cluster.js';
-import type { TestNode } from '../testkit/cluster/test-cluster.js';
+import { TestCluster, type TestNode } from '../testkit/cluster/test-cluster.js';
 import { makeAnother, makeCertificate, readCertificate } from '../testkit/server/certificates.js';
 
 /** Any user of the machine but root and the one who runs the tests. */

@@ -1,12 +1,20 @@
 import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import { copyFile, readFile, writeFile } from 'node:fs/promises';
-import { constants, connect as connectHttp2 } from 'node:http2';
-import type { ClientHttp2Session, IncomingHttpHeaders } from 'node:http2';
+import {
+  constants,
+  connect as connectHttp2,
+  type ClientHttp2Session,
+  type IncomingHttpHeaders,
+} from 'node:http2';
 import { get } from 'node:https';
 import type { IncomingMessage } from 'node:http';
-import { connect as connectTcp, createServer as createTcpServer } from 'node:net';
-import type { AddressInfo, Server } from 'node:net';
+import {
+  connect as connectTcp,
+  createServer as createTcpServer,
+  type AddressInfo,
+  type Server,
+} from 'node:net';
 import { createServer, connect as connectTls } from 'node:tls';
 import { createClient } from '@connectrpc/connect';
 import { createConnectTransport } from '@connectrpc/connect-node';
@@ -34,8 +42,8 @@ import {
   makeCertificate,
   readCertificate,
   replaceCertificate,
+  type TestCertificate,
 } from '../testkit/server/certificates.js';
-import type { TestCertificate } from '../testkit/server/certificates.js';
 import { ServerProcess } from '../testkit/server/server-process.js';
 import { uncheckedSession } from '../testkit/server/stub-policy.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';

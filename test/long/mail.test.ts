@@ -4,8 +4,7 @@ import { NodeConnection } from '../../robustness/clients/node-connection.js';
 import { MailService } from '../../src/api/holdfast/v1/mail_pb.js';
 import { join } from '../testkit/client/api-client.js';
 import { TestCluster } from '../testkit/cluster/test-cluster.js';
-import { MailServer } from '../testkit/external/mail-server.js';
-import type { MailTrouble } from '../testkit/external/mail-server.js';
+import { MailServer, type MailTrouble } from '../testkit/external/mail-server.js';
 
 /** Milliseconds: a node looks at everybody once a minute, and somebody has gone when it looks for the second time. */
 const rounds = 240_000;

@@ -5,10 +5,8 @@ import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { noLimits } from '../../harness/no-limits.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
-import { refusalOf, join as signUp } from '../testkit/client/api-client.js';
-import type { withToken } from '../testkit/client/api-client.js';
-import { TestCluster } from '../testkit/cluster/test-cluster.js';
-import type { TestNode } from '../testkit/cluster/test-cluster.js';
+import { refusalOf, join as signUp, type withToken } from '../testkit/client/api-client.js';
+import { TestCluster, type TestNode } from '../testkit/cluster/test-cluster.js';
 import { startMinio } from '../testkit/external/minio.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 

@@ -5,8 +5,7 @@ import { freePorts } from '../../harness/free-port.js';
 import { readReport } from '../../src/operations/recovery/recovery-report.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
 import { connect, join } from '../testkit/client/api-client.js';
-import { ManagedCluster, succeeded } from '../testkit/cluster/managed-cluster.js';
-import type { ManagedNode } from '../testkit/cluster/managed-cluster.js';
+import { ManagedCluster, succeeded, type ManagedNode } from '../testkit/cluster/managed-cluster.js';
 import { contentAt, sendFile, textsAt } from '../testkit/cluster/recovery.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 

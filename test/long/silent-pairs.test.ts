@@ -1,8 +1,7 @@
 import { expect, it } from 'vitest';
 import { ownName, startDnsSite } from '../hosts/dns-site.js';
 import { name, trustingBrowser, url } from '../hosts/public-site.js';
-import { missedLimits, prepareFailures, startChromium } from '../hosts/silent-machines.js';
-import type { Times } from '../hosts/silent-machines.js';
+import { missedLimits, prepareFailures, startChromium, type Times } from '../hosts/silent-machines.js';
 import { startFirefox } from '../testkit/browser/firefox.js';
 import { copied } from '../testkit/browser/runbook.js';
 import { pattern } from '../testkit/browser/texts.js';

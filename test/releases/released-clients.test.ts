@@ -1,8 +1,7 @@
 // What the clients of 0.6.0 send and have stored, and today's clients don't.
 import { expect, it } from 'vitest';
 import { overviewName, parseCache } from '../../src/client/cache/cached-chat.js';
-import { readCopy } from '../../src/client/offline-copy/copy-store.js';
-import type { CopyStore } from '../../src/client/offline-copy/copy-store.js';
+import { readCopy, type CopyStore } from '../../src/client/offline-copy/copy-store.js';
 import { tokenIn } from '../../src/rpc/auth/authenticate.js';
 
 it('accepts the scheme that follows a rewind', () => {

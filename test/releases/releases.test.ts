@@ -5,8 +5,7 @@ import { databaseIn } from '../../src/storage/lmdb/data-folder.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
 import { ServerProcess } from '../testkit/server/server-process.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
-import { clockAt, fixture, versions } from './recording.js';
-import type { Recording } from './recording.js';
+import { clockAt, fixture, versions, type Recording } from './recording.js';
 import { ReleaseClient } from './release-client.js';
 
 describe.each(versions)('release %s', (version) => {

@@ -4,8 +4,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { ServerProcess } from '../testkit/server/server-process.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
-import { clockAt, fixture } from './recording.js';
-import type { State } from './recording.js';
+import { clockAt, fixture, type State } from './recording.js';
 import { ReleaseClient } from './release-client.js';
 
 export type UpgradedServer = {

@@ -2,10 +2,8 @@ import { password } from '../testkit/domain/test-chat.js';
 import { appCode } from '../testkit/external/authenticator-app.js';
 import { SoftPasskey } from '../testkit/external/soft-passkey.js';
 import { directoryPassword, pageHost, pageOrigin } from './counted-node.js';
-import { codeIn, defined, tomorrow } from './fixture.js';
-import type { Fixture } from './fixture.js';
-import { reads, writes } from './row.js';
-import type { Row } from './row.js';
+import { codeIn, defined, tomorrow, type Fixture } from './fixture.js';
+import { reads, writes, type Row } from './row.js';
 
 const ann = { username: 'ann', password };
 const inDirectory = { username: 'ann', password: directoryPassword };

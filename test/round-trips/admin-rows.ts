@@ -4,10 +4,8 @@ import { ServiceRole } from '../../src/api/holdfast/v1/admin_pb.js';
 import { transact } from '../../src/chat/store-access/transaction.js';
 import { importJobTables } from '../../src/features/integrations/import-jobs/tables.js';
 import { password } from '../testkit/domain/test-chat.js';
-import { byId, byName, codeIn, data, defined } from './fixture.js';
-import type { Fixture } from './fixture.js';
-import { reads, writes } from './row.js';
-import type { Row } from './row.js';
+import { byId, byName, codeIn, data, defined, type Fixture } from './fixture.js';
+import { reads, writes, type Row } from './row.js';
 
 const ben = () => ({ username: 'ben' });
 const source = 'slack';

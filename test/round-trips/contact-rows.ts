@@ -2,8 +2,7 @@ import { ContactKind } from '../../src/api/holdfast/v1/contact_pb.js';
 import { PagingProvider } from '../../src/api/holdfast/v1/paging_provider_pb.js';
 import { providers } from './counted-node.js';
 import type { Fixture } from './fixture.js';
-import { reads, writes } from './row.js';
-import type { Row } from './row.js';
+import { reads, writes, type Row } from './row.js';
 
 const sms = { kind: ContactKind.SMS, address: '+15550100123' };
 

@@ -18,10 +18,9 @@ import {
   tomorrow,
   uploadFile,
   uploadSticker,
+  type Fixture,
 } from './fixture.js';
-import type { Fixture } from './fixture.js';
-import { reads, writes } from './row.js';
-import type { Row } from './row.js';
+import { reads, writes, type Row } from './row.js';
 
 const group = (f: Fixture) => byId(f.group.conversationId);
 const events = { kinds, changes: true, live: true, personal: true, readers: true, threads: true };

@@ -1,6 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { createChat } from '../../src/features/create-chat.js';
-import type { Chat, ChatOptions } from '../../src/features/create-chat.js';
+import { createChat, type Chat, type ChatOptions } from '../../src/features/create-chat.js';
 import type { Email } from '../../src/features/messaging/notifications/email/mail-service.js';
 import type { WriterOptions } from '../../src/chat/writer/forwarding/remote-writer.js';
 import { machineClock } from '../../src/node/clock/machine-clock.js';

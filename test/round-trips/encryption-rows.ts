@@ -1,10 +1,7 @@
 import { keyProof } from '../testkit/domain/encryption.js';
-import { byId, defined, message } from './fixture.js';
-import type { Fixture } from './fixture.js';
-import { routeClient } from './route-client.js';
-import type { RouteClient } from './route-client.js';
-import { reads, writes } from './row.js';
-import type { Row } from './row.js';
+import { byId, defined, message, type Fixture } from './fixture.js';
+import { routeClient, type RouteClient } from './route-client.js';
+import { reads, writes, type Row } from './row.js';
 
 const deviceOf = (deviceId: string) => ({ deviceId, keys: '{}', fallbackKey: '{}' });
 const entryOf = (statement: string) => ({ statement, signature: 'signed' });

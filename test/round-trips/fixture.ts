@@ -7,10 +7,8 @@ import { operator } from '../testkit/domain/admin.js';
 import { MemoryContents } from '../testkit/domain/packs.js';
 import { password } from '../testkit/domain/test-chat.js';
 import { Memory, MemoryStore } from '../testkit/store/memory-store.js';
-import { pageHost, startNode } from './counted-node.js';
-import type { CountedNode, Environment } from './counted-node.js';
-import { routeClient } from './route-client.js';
-import type { RequestOf, RouteClient } from './route-client.js';
+import { pageHost, startNode, type CountedNode, type Environment } from './counted-node.js';
+import { routeClient, type RequestOf, type RouteClient } from './route-client.js';
 
 const startTime = 1_700_000_000_000;
 export const tomorrow = timestampFromMs(startTime + 86_400_000);

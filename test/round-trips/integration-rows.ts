@@ -1,7 +1,5 @@
-import { defined } from './fixture.js';
-import type { Fixture } from './fixture.js';
-import { reads, writes } from './row.js';
-import type { Row } from './row.js';
+import { defined, type Fixture } from './fixture.js';
+import { reads, writes, type Row } from './row.js';
 
 const named = (f: Fixture) => ({ ...f.group, name: 'tool' });
 

@@ -1,8 +1,6 @@
-import { byId, defined, message } from './fixture.js';
-import type { Fixture } from './fixture.js';
+import { byId, defined, message, type Fixture } from './fixture.js';
 import { routeClient } from './route-client.js';
-import { reads, writes } from './row.js';
-import type { Row } from './row.js';
+import { reads, writes, type Row } from './row.js';
 
 const botOf = (f: Fixture) => routeClient(() => f.node, f.botToken.token);
 const toAnn = (f: Fixture) => ({ accountId: defined(f.logins.ann.account).id, text: 'for you' });

@@ -1,8 +1,6 @@
 import { AlertSourceKind } from '../../src/api/holdfast/v1/monitor_pb.js';
-import { defined } from './fixture.js';
-import type { Fixture } from './fixture.js';
-import { reads, writes } from './row.js';
-import type { Row } from './row.js';
+import { defined, type Fixture } from './fixture.js';
+import { reads, writes, type Row } from './row.js';
 
 const settings = (f: Fixture) => ({ ...f.group, name: 'backup', periodSeconds: 3_600 });
 const window = (f: Fixture) => ({

@@ -1,7 +1,6 @@
 import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import type { Fixture } from './fixture.js';
-import { reads, writes } from './row.js';
-import type { Row } from './row.js';
+import { reads, writes, type Row } from './row.js';
 
 const name = 'primary';
 const layer = { people: ['ann', 'ben'], start: '2020-01-06T09:00', turnHours: 168 };

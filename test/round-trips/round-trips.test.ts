@@ -18,17 +18,14 @@ import { adminRows } from './admin-rows.js';
 import { contactRows } from './contact-rows.js';
 import { conversationRows } from './conversation-rows.js';
 import { startNode } from './counted-node.js';
-import { CountingStore } from './counting-store.js';
-import type { Round } from './counting-store.js';
+import { CountingStore, type Round } from './counting-store.js';
 import { encryptionRows } from './encryption-rows.js';
-import { byId, byName, createSeed, kinds, message, startFixture } from './fixture.js';
-import type { Fixture } from './fixture.js';
+import { byId, byName, createSeed, kinds, message, startFixture, type Fixture } from './fixture.js';
 import { interactionRows } from './interaction-rows.js';
 import { integrationRows } from './integration-rows.js';
 import { monitorRows } from './monitor-rows.js';
 import { onCallRows } from './on-call-rows.js';
-import { publicRoutes, routeClient } from './route-client.js';
-import type { MethodName } from './route-client.js';
+import { publicRoutes, routeClient, type MethodName } from './route-client.js';
 import type { Row } from './row.js';
 
 // Fake timers do not reach this module. A pause ends only when its job is stopped.

@@ -1,6 +1,13 @@
 import { Readable } from 'node:stream';
-import { create, isMessage, toBinary } from '@bufbuild/protobuf';
-import type { DescMethod, Message, MessageInitShape, MessageShape } from '@bufbuild/protobuf';
+import {
+  create,
+  isMessage,
+  toBinary,
+  type DescMethod,
+  type Message,
+  type MessageInitShape,
+  type MessageShape,
+} from '@bufbuild/protobuf';
 import type { AccountService } from '../../src/api/holdfast/v1/account_pb.js';
 import type { ActivityService } from '../../src/api/holdfast/v1/activity_pb.js';
 import type { AdminService } from '../../src/api/holdfast/v1/admin_pb.js';
@@ -25,8 +32,7 @@ import type { MailServerService } from '../../src/api/holdfast/v1/mail_server_pb
 import type { PagingProviderService } from '../../src/api/holdfast/v1/paging_provider_pb.js';
 import type { PasswordResetService } from '../../src/api/holdfast/v1/password_reset_pb.js';
 import type { MailService } from '../../src/api/holdfast/v1/mail_pb.js';
-import type { MessageService } from '../../src/api/holdfast/v1/message_pb.js';
-import { SubscribeResponseSchema } from '../../src/api/holdfast/v1/message_pb.js';
+import { SubscribeResponseSchema, type MessageService } from '../../src/api/holdfast/v1/message_pb.js';
 import type { IntegrationService } from '../../src/api/holdfast/v1/integration_pb.js';
 import type { MonitorService } from '../../src/api/holdfast/v1/monitor_pb.js';
 import type { PeopleService } from '../../src/api/holdfast/v1/people_pb.js';
@@ -49,8 +55,7 @@ import type { TeamService } from '../../src/api/holdfast/v1/team_pb.js';
 import type { ThreadService } from '../../src/api/holdfast/v1/thread_pb.js';
 import type { UrgentService } from '../../src/api/holdfast/v1/urgent_pb.js';
 import { routes } from '../../src/server/routes.js';
-import { RequestContext } from '../../src/rpc/request-context.js';
-import type { ServerContext } from '../../src/rpc/request-context.js';
+import { RequestContext, type ServerContext } from '../../src/rpc/request-context.js';
 import type { Route, StreamRoute } from '../../src/rpc/route.js';
 
 /** Without the exchange, which only carries calls of the others. */

@@ -1,6 +1,5 @@
 import english from '../../locales/push/en.json' with { type: 'json' };
-import { Translator } from '../../src/model/i18n/translator.js';
-import type { Catalogue } from '../../src/model/i18n/translator.js';
+import { Translator, type Catalogue } from '../../src/model/i18n/translator.js';
 
 // A service worker cannot import() a language when it needs it.
 const catalogues = import.meta.glob<Catalogue>('../../locales/push/*.json', {

@@ -4,8 +4,7 @@
 import type { PushPayload } from '../../src/model/push-payload.js';
 import { pageHeaders } from '../../src/wire/page-headers.js';
 import { answerCheck } from './answer-check.js';
-import { noteShown, showPush } from './push-notes.js';
-import type { ShownByPage } from './push-notes.js';
+import { noteShown, showPush, type ShownByPage } from './push-notes.js';
 import { sharePath, takeShared } from './shared-content.js';
 import { acknowledge, acknowledgeAction, isUrgent, showUrgent } from './urgent-notes.js';
 

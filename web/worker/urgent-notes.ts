@@ -1,6 +1,5 @@
 // The notification of an urgent message or a drill stays, rings for each attempt, and can acknowledge while no page is open.
-import { acknowledgePath } from '../../src/model/push-payload.js';
-import type { PushPayload } from '../../src/model/push-payload.js';
+import { acknowledgePath, type PushPayload } from '../../src/model/push-payload.js';
 import { answerCheck } from './answer-check.js';
 import { postToAnyNode } from './post-to-any-node.js';
 import { forgetLostNumbers, isPushedByApple, lastShown, t, textOf } from './push-notes.js';

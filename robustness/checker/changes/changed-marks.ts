@@ -1,7 +1,6 @@
 import type { Call } from '../../history/history.js';
 import type { Span } from '../consistency/register.js';
-import { turnedBy } from '../consistency/switch.js';
-import type { Switch } from '../consistency/switch.js';
+import { turnedBy, type Switch } from '../consistency/switch.js';
 import type { Findings, Violation } from '../violation.js';
 import type { ChangedMessage, StateSighting } from './changed-message.js';
 

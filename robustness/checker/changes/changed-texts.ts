@@ -1,6 +1,5 @@
 import type { Call } from '../../history/history.js';
-import { Value, contradiction } from '../consistency/register.js';
-import type { Span } from '../consistency/register.js';
+import { Value, contradiction, type Span } from '../consistency/register.js';
 import type { Findings, Violation } from '../violation.js';
 import type { ChangedMessage } from './changed-message.js';
 

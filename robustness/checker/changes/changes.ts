@@ -4,8 +4,7 @@ import { turnedBy } from '../consistency/switch.js';
 import type { Findings, Violation } from '../violation.js';
 import { checkCopies } from './change-copies.js';
 import { checkMarks } from './changed-marks.js';
-import { changedMessages } from './changed-message.js';
-import type { ChangedMessage } from './changed-message.js';
+import { changedMessages, type ChangedMessage } from './changed-message.js';
 import { checkTexts } from './changed-texts.js';
 
 /** Checks one conversation in which people edit, react, pin and delete. */

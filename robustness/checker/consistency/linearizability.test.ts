@@ -1,7 +1,6 @@
 import { assert, integer, nat, property, array, tuple, constantFrom } from 'fast-check';
 import { expect, it } from 'vitest';
-import { checkLinearizable } from './linearizability.js';
-import type { Model, Timed } from './linearizability.js';
+import { checkLinearizable, type Model, type Timed } from './linearizability.js';
 
 type Register = { readonly do: 'write' | 'read'; readonly value: number };
 

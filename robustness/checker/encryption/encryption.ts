@@ -1,7 +1,6 @@
 import type { EncryptionRecord, ReadMessage } from '../../history/encryption-record.js';
 import type { Findings } from '../violation.js';
-import { Entitlements, endOf } from './entitlements.js';
-import type { Step, Write } from './entitlements.js';
+import { Entitlements, endOf, type Step, type Write } from './entitlements.js';
 
 type Finding = readonly [step: EncryptionRecord, kind: string, what: string];
 type Read = Step<'list' | 'listAll' | 'receive'>;

@@ -1,13 +1,11 @@
 import type { SeenGroup } from '../../history/group-record.js';
 import type { Call, History } from '../../history/history.js';
 import type { OperationName } from '../../history/record.js';
-import { learn } from '../facts.js';
-import type { Deed } from '../facts.js';
+import { learn, type Deed } from '../facts.js';
 import { chainsOf } from '../streams.js';
 import type { Findings, Violation } from '../violation.js';
 import { checkGroupLines } from './group-lines.js';
-import { groupLogsOf } from './group-log.js';
-import type { GroupLog } from './group-log.js';
+import { groupLogsOf, type GroupLog } from './group-log.js';
 import { checkGroupStreams } from './group-streams.js';
 
 /** Unread messages are counted up to this number. */

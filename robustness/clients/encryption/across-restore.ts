@@ -1,5 +1,4 @@
-import { ClientError } from '../../../src/client/client-error.js';
-import { hasReason } from '../../../src/client/client-error.js';
+import { ClientError, hasReason } from '../../../src/client/client-error.js';
 import type { EncryptedWorkload } from './encrypted-workload.js';
 import type { Device, Person } from './team.js';
 

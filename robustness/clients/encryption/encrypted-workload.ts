@@ -1,14 +1,12 @@
 // Members and devices change one step at a time, and each step is repeated until it succeeds, so the history says who
 // is entitled to what. Sends, edits and reads run beside these steps, and race with them.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { ClientError } from '../../../src/client/client-error.js';
-import { hasReason } from '../../../src/client/client-error.js';
+import { ClientError, hasReason } from '../../../src/client/client-error.js';
 import { moment } from '../../moment.js';
 import type { Random } from '../../random.js';
 import type { App } from './app.js';
 import { ciphertextsOf, probeKeys } from './key-probe.js';
-import { Team, by, persist } from './team.js';
-import type { Device, Person, Place, TeamSetup } from './team.js';
+import { Team, by, persist, type Device, type Person, type Place, type TeamSetup } from './team.js';
 
 /** They are shuffled and used up like a deck of cards, so that a short run has each kind. */
 const changes = [

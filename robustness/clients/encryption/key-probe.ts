@@ -7,18 +7,16 @@ import {
   DeviceLists,
   MegolmDecryptionError,
   TrustRequirement,
+  type OlmMachine,
 } from '@matrix-org/matrix-sdk-crypto-wasm';
-import type { OlmMachine } from '@matrix-org/matrix-sdk-crypto-wasm';
 import type { DescMessage, DescMethodUnary, MessageShape } from '@bufbuild/protobuf';
-import { EncryptionService } from '../../../src/api/holdfast/v1/encryption_pb.js';
-import type { InboxItem } from '../../../src/api/holdfast/v1/encryption_pb.js';
+import { EncryptionService, type InboxItem } from '../../../src/api/holdfast/v1/encryption_pb.js';
 import { MessageService } from '../../../src/api/holdfast/v1/message_pb.js';
 import { KeyFolder } from '../../../src/client-node/key-folder.js';
 import { loadDatabases } from '../../../src/client-node/memory-databases.js';
 import type { ChatClient } from '../../../src/client/chat-client.js';
 import type { PlainFields } from '../../../src/wire/encode-plain.js';
-import { newMachine } from '../../../src/client/encryption/device.js';
-import type { DeviceRecord } from '../../../src/client/encryption/device.js';
+import { newMachine, type DeviceRecord } from '../../../src/client/encryption/device.js';
 import { roomOf, userName } from '../../../src/client/encryption/matrix-names.js';
 import { dehydrationKeyOf } from '../../../src/client/encryption/own-identity.js';
 import type { Secrets } from '../../../src/client/encryption/secrets.js';

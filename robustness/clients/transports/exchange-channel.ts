@@ -1,5 +1,4 @@
-import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
-import type { MessageInitShape } from '@bufbuild/protobuf';
+import { create, fromBinary, toBinary, type MessageInitShape } from '@bufbuild/protobuf';
 import { status } from '@grpc/grpc-js';
 import { ExchangeRequestSchema, ExchangeResponseSchema } from '../../../src/api/holdfast/v1/stream_pb.js';
 import type { Channel, EncodedCall, Failure, Link, LinkListener } from './channel.js';

@@ -1,11 +1,16 @@
 import { fromBinary } from '@bufbuild/protobuf';
 import { anyUnpack } from '@bufbuild/protobuf/wkt';
-import { Client, Metadata, credentials, status } from '@grpc/grpc-js';
-import type { ServiceError } from '@grpc/grpc-js';
+import { Client, Metadata, credentials, status, type ServiceError } from '@grpc/grpc-js';
 import { ErrorInfoSchema } from '../../../src/api/google/rpc/error_details_pb.js';
 import { StatusSchema } from '../../../src/api/google/rpc/status_pb.js';
-import { exchangePath } from './channel.js';
-import type { Channel, EncodedCall, Failure, Link, LinkListener } from './channel.js';
+import {
+  exchangePath,
+  type Channel,
+  type EncodedCall,
+  type Failure,
+  type Link,
+  type LinkListener,
+} from './channel.js';
 
 const options = {
   'grpc.enable_retries': 0,

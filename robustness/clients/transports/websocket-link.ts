@@ -1,7 +1,6 @@
 import { status } from '@grpc/grpc-js';
 import { WebSocket } from 'ws';
-import { exchangePath } from './channel.js';
-import type { Link, LinkListener } from './channel.js';
+import { exchangePath, type Link, type LinkListener } from './channel.js';
 
 /** `webAddress`: URL of the web port. */
 export function openWebSocketLink(webAddress: string, { onFrame, onEnd }: LinkListener): Link {

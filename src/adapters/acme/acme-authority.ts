@@ -1,17 +1,18 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import acme from 'acme-client';
-import type { Client, Order } from 'acme-client';
+import acme, { type Client, type Order } from 'acme-client';
 import { proxyAgent } from '../../platform/proxy/proxy-agent.js';
 import { backOffDelay } from '../../platform/retry/back-off.js';
 import { retry } from '../../platform/retry/retry.js';
-import { acmeSessions, detailOf } from './acme-http.js';
-import type { AcmeSession } from './acme-http.js';
-import { AcmeError, isWildcard, namesOf, newPrivateKey } from './certificate-authority.js';
-import type {
-  AcmeSettings,
-  CertificateAuthority,
-  CertificateOrder,
-  IssuedCertificate,
+import { acmeSessions, detailOf, type AcmeSession } from './acme-http.js';
+import {
+  AcmeError,
+  isWildcard,
+  namesOf,
+  newPrivateKey,
+  type AcmeSettings,
+  type CertificateAuthority,
+  type CertificateOrder,
+  type IssuedCertificate,
 } from './certificate-authority.js';
 import { replacedId } from './renewal-info.js';
 

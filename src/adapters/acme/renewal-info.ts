@@ -4,8 +4,15 @@ import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import type { IncomingMessage } from 'node:http';
 import { get } from 'node:https';
-import { Constructed, Integer, ObjectIdentifier, OctetString, Primitive, fromBER } from 'asn1js';
-import type { AsnType } from 'asn1js';
+import {
+  Constructed,
+  Integer,
+  ObjectIdentifier,
+  OctetString,
+  Primitive,
+  fromBER,
+  type AsnType,
+} from 'asn1js';
 import { z } from 'zod';
 import { proxyAgent } from '../../platform/proxy/proxy-agent.js';
 import { retryAfter } from '../../platform/retry/retry-after.js';

@@ -1,8 +1,6 @@
 import { readFile } from 'node:fs/promises';
-import { connect, isIP } from 'node:net';
-import type { Socket } from 'node:net';
-import { connect as connectTls } from 'node:tls';
-import type { ConnectionOptions } from 'node:tls';
+import { connect, isIP, type Socket } from 'node:net';
+import { connect as connectTls, type ConnectionOptions } from 'node:tls';
 import { Client, InvalidCredentialsError, NoSuchObjectError, ResultCodeError } from 'ldapts';
 import { DirectoryError } from '../../features/identity/single-sign-on/identities/directory.js';
 import type { LdapSettings } from './ldap-settings.js';

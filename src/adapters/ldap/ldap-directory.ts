@@ -11,12 +11,16 @@ import {
   ResultCodeError,
   UnavailableError,
   UnwillingToPerformError,
+  type Client,
+  type Entry,
+  type Filter,
 } from 'ldapts';
-import type { Client, Entry, Filter } from 'ldapts';
 import type { DirectoryPerson } from '../../chat/auth/sessions/login-sources.js';
 import { Semaphore } from '../../chat/concurrency/semaphore.js';
-import { DirectoryError } from '../../features/identity/single-sign-on/identities/directory.js';
-import type { Directory } from '../../features/identity/single-sign-on/identities/directory.js';
+import {
+  DirectoryError,
+  type Directory,
+} from '../../features/identity/single-sign-on/identities/directory.js';
 import { normalized } from '../../platform/text/normalized.js';
 import { isClosed, statusAttributes } from './account-status.js';
 import { isPassword, withDirectory } from './ldap-connection.js';

@@ -1,5 +1,4 @@
-import { EqualityFilter, OrFilter, ResultCodeError } from 'ldapts';
-import type { Client, Entry } from 'ldapts';
+import { EqualityFilter, OrFilter, ResultCodeError, type Client, type Entry } from 'ldapts';
 import { firstValue, sameName } from './distinguished-name.js';
 import type { LdapSettings } from './ldap-settings.js';
 import { valuesOf } from './ldap-values.js';

@@ -8,8 +8,7 @@ import type {
   TokenCheck,
 } from '../../features/identity/single-sign-on/identities/sign-in-provider.js';
 import { signOnReasons } from '../../features/identity/single-sign-on/reasons.js';
-import { describePerson, groupsIn, hasTooMany, verifiedAddressIn } from './claims.js';
-import type { Claims } from './claims.js';
+import { describePerson, groupsIn, hasTooMany, verifiedAddressIn, type Claims } from './claims.js';
 import type { OidcSettings } from './oidc-settings.js';
 import { ProviderKeys } from './provider-keys.js';
 

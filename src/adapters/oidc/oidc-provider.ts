@@ -12,8 +12,7 @@ import { boundedFetch, outageIn } from './bounded-fetch.js';
 import type { OidcConnection } from './oidc-connection.js';
 import type { OidcSettings } from './oidc-settings.js';
 import { OutageProbe } from './outage-probe.js';
-import { ProviderHealth } from './provider-health.js';
-import type { ProviderLogger } from './provider-health.js';
+import { ProviderHealth, type ProviderLogger } from './provider-health.js';
 
 /** Milliseconds after which the provider is asked again what it offers. */
 const freshFor = 3_600_000;

@@ -1,5 +1,4 @@
-import { SignJWT, exportJWK, generateKeyPair } from 'jose';
-import type { JWK } from 'jose';
+import { SignJWT, exportJWK, generateKeyPair, type JWK } from 'jose';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { ProviderKeys } from './provider-keys.js';
 

@@ -1,5 +1,11 @@
-import { createRemoteJWKSet, customFetch, errors, jwtVerify } from 'jose';
-import type { JWTVerifyOptions, JWTVerifyResult } from 'jose';
+import {
+  createRemoteJWKSet,
+  customFetch,
+  errors,
+  jwtVerify,
+  type JWTVerifyOptions,
+  type JWTVerifyResult,
+} from 'jose';
 import type { Claims } from './claims.js';
 
 /** Milliseconds before unknown keys make it ask again, so that nobody can make it ask all the time. */

@@ -2,8 +2,7 @@ import type { Agent, AgentOptions } from 'node:http';
 import { proxySettings } from '../../platform/proxy/outgoing-proxy.js';
 import { agentOver, proxyAgent } from '../../platform/proxy/proxy-agent.js';
 import type { AddressRules } from './address-rules.js';
-import { dial, dialDirectly } from './dial.js';
-import type { Detour, Guard } from './dial.js';
+import { dial, dialDirectly, type Detour, type Guard } from './dial.js';
 
 export type DetourAgentOptions = AgentOptions & {
   /** Undefined: only this node connects. */

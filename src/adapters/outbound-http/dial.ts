@@ -1,7 +1,6 @@
 // Opens the connections of notifications. If this node can't connect, the connection goes through another node
 // (docs/development/design/notifications.md#detours).
-import { isIP } from 'node:net';
-import type { Socket } from 'node:net';
+import { isIP, type Socket } from 'node:net';
 import { connectDirectly, openConnection, openTunnel } from '../../platform/proxy/open-connection.js';
 import type { AddressRules } from './address-rules.js';
 import { ForbiddenAddress, allowedLookup } from './allowed-lookup.js';

@@ -1,5 +1,4 @@
-import { get as httpGet } from 'node:http';
-import type { IncomingMessage } from 'node:http';
+import { get as httpGet, type IncomingMessage } from 'node:http';
 import { get as httpsGet } from 'node:https';
 import { proxyAgent } from '../../platform/proxy/proxy-agent.js';
 import type { AddressRules } from './address-rules.js';

@@ -5,10 +5,8 @@
 import { lruCache } from '../../chat/concurrency/lru-cache.js';
 import { minute, second } from '../../platform/time/durations.js';
 import type { AddressRules } from './address-rules.js';
-import { dial, headStart } from './dial.js';
-import type { Destination, Detour } from './dial.js';
-import { findBetter } from './probes.js';
-import type { Probe } from './probes.js';
+import { dial, headStart, type Destination, type Detour } from './dial.js';
+import { findBetter, type Probe } from './probes.js';
 
 /** Milliseconds after a change of way until this node connects by itself again. */
 const memory = 5 * minute;

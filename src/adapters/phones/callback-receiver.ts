@@ -1,9 +1,7 @@
 import type { PagingCallbacks } from '../../features/paging/contact-methods/paging-providers.js';
-import { callbackPaths } from './callback-origins.js';
-import type { CallbackOrigins } from './callback-origins.js';
+import { callbackPaths, type CallbackOrigins } from './callback-origins.js';
 import type { TwilioSettings } from './paging-settings.js';
-import { receiptPattern } from './pushover.js';
-import type { Pushover } from './pushover.js';
+import { receiptPattern, type Pushover } from './pushover.js';
 import { smsText } from './sms-text.js';
 import { signedOrigin } from './twilio-signature.js';
 import { twilioState } from './twilio-states.js';

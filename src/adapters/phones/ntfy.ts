@@ -1,13 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { ntfyReference } from '../../features/paging/contact-methods/paging-providers.js';
-import type {
-  OutgoingPage,
-  PagingFailure,
-  Quota,
-  SendResult,
+import {
+  ntfyReference,
+  type OutgoingPage,
+  type PagingFailure,
+  type Quota,
+  type SendResult,
 } from '../../features/paging/contact-methods/paging-providers.js';
-import { requestUrl } from '../outbound-http/request-url.js';
-import type { UrlRequest, UrlResponse } from '../outbound-http/request-url.js';
+import { requestUrl, type UrlRequest, type UrlResponse } from '../outbound-http/request-url.js';
 import { callbackPaths } from './callback-origins.js';
 import type { NtfySettings } from './paging-settings.js';
 import {
@@ -18,8 +17,9 @@ import {
   maxResponseLength,
   notPermitted,
   shorten,
+  type Provider,
+  type Fields,
 } from './provider.js';
-import type { Provider, Fields } from './provider.js';
 
 /** ntfy takes 4,096 bytes of text, but the push services of phones take only about as much with the title and buttons. */
 const maxText = 500;

@@ -9,16 +9,13 @@ import type {
   Quota,
   SendResult,
 } from '../../features/paging/contact-methods/paging-providers.js';
-import { providerNames } from '../../model/content/provider-setup.js';
-import type { ProviderName } from '../../model/content/provider-setup.js';
+import { providerNames, type ProviderName } from '../../model/content/provider-setup.js';
 import { contactKinds } from '../../model/content/urgent-timeline.js';
 import type { Detour } from '../outbound-http/dial.js';
-import { CallbackOrigins } from './callback-origins.js';
-import type { WorkspaceAddresses } from './callback-origins.js';
+import { CallbackOrigins, type WorkspaceAddresses } from './callback-origins.js';
 import { CallbackReceiver } from './callback-receiver.js';
 import { Ntfy, ntfyRate } from './ntfy.js';
-import { noPaging, withStored } from './paging-settings.js';
-import type { PagingSettings } from './paging-settings.js';
+import { noPaging, withStored, type PagingSettings } from './paging-settings.js';
 import type { Provider } from './provider.js';
 import { Pushover } from './pushover.js';
 import { Twilio } from './twilio.js';

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
-import { PushoverQueue } from './pushover-queue.js';
-import type { Lane } from './pushover-queue.js';
+import { PushoverQueue, type Lane } from './pushover-queue.js';
 
 /** Each request moves the clock by `duration`. */
 function queueOf(duration: number, status = 200) {

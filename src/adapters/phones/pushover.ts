@@ -6,14 +6,11 @@ import type {
   Quota,
   SendResult,
 } from '../../features/paging/contact-methods/paging-providers.js';
-import { requestUrl } from '../outbound-http/request-url.js';
-import type { UrlResponse } from '../outbound-http/request-url.js';
+import { requestUrl, type UrlResponse } from '../outbound-http/request-url.js';
 import { callbackPaths } from './callback-origins.js';
 import type { PushoverSettings } from './paging-settings.js';
-import { failureOf, fieldsOf, isTemporary, maxResponseLength, shorten } from './provider.js';
-import type { Provider } from './provider.js';
-import { PushoverQueue } from './pushover-queue.js';
-import type { Lane } from './pushover-queue.js';
+import { failureOf, fieldsOf, isTemporary, maxResponseLength, shorten, type Provider } from './provider.js';
+import { PushoverQueue, type Lane } from './pushover-queue.js';
 
 export const receiptPattern = /^[A-Za-z0-9]{30}$/;
 const maxText = 1_024;

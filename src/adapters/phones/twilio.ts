@@ -4,12 +4,18 @@ import type {
   PagingFailure,
   SendResult,
 } from '../../features/paging/contact-methods/paging-providers.js';
-import { requestUrl } from '../outbound-http/request-url.js';
-import type { UrlResponse } from '../outbound-http/request-url.js';
+import { requestUrl, type UrlResponse } from '../outbound-http/request-url.js';
 import { callbackPaths } from './callback-origins.js';
 import type { TwilioSettings } from './paging-settings.js';
-import { basicAuthorization, failureOf, fieldsOf, isTemporary, maxResponseLength } from './provider.js';
-import type { Fields, Provider } from './provider.js';
+import {
+  basicAuthorization,
+  failureOf,
+  fieldsOf,
+  isTemporary,
+  maxResponseLength,
+  type Fields,
+  type Provider,
+} from './provider.js';
 import { smsText } from './sms-text.js';
 import { twilioFailure, twilioState } from './twilio-states.js';
 import { callTwiml, withRetries } from './twiml.js';

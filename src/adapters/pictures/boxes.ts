@@ -1,5 +1,4 @@
-import { FormatError } from './byte-source.js';
-import type { ByteSource } from './byte-source.js';
+import { FormatError, type ByteSource } from './byte-source.js';
 import type { Changes } from './changes.js';
 
 /** A part of an ISO media file (ISO/IEC 14496-12, 4.2): HEIC, AVIF, MP4, MOV. */

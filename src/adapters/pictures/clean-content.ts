@@ -1,7 +1,5 @@
-import { boxesIn, empty } from './boxes.js';
-import type { Box } from './boxes.js';
-import { FormatError } from './byte-source.js';
-import type { ByteSource } from './byte-source.js';
+import { boxesIn, empty, type Box } from './boxes.js';
+import { FormatError, type ByteSource } from './byte-source.js';
 import type { Changes } from './changes.js';
 import type { ContentKind, Format } from './content-kind.js';
 import { cleanGif } from './gif.js';

@@ -1,5 +1,4 @@
-import { spawn } from 'node:child_process';
-import type { ChildProcess } from 'node:child_process';
+import { spawn, type ChildProcess } from 'node:child_process';
 import { keepRunning } from '../../platform/keep-running.js';
 import { packagePath } from '../../platform/package-path.js';
 import type { DecoderResponse, DecoderJob } from './decoder-job.js';

@@ -1,5 +1,4 @@
-import { FormatError } from './byte-source.js';
-import type { ByteSource } from './byte-source.js';
+import { FormatError, type ByteSource } from './byte-source.js';
 import type { Changes } from './changes.js';
 import type { PictureSize } from './picture-size.js';
 

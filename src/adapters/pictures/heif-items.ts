@@ -1,7 +1,5 @@
-import { boxesIn, contentOfBox } from './boxes.js';
-import type { Box } from './boxes.js';
-import { FormatError } from './byte-source.js';
-import type { ByteSource } from './byte-source.js';
+import { boxesIn, contentOfBox, type Box } from './boxes.js';
+import { FormatError, type ByteSource } from './byte-source.js';
 
 /** A picture, a text or another part of an HEIC or AVIF file. Format: ISO/IEC 23008-12. */
 export type Item = {

@@ -1,10 +1,7 @@
-import { Fields, boxesIn, contentOfBox, empty } from './boxes.js';
-import type { Box } from './boxes.js';
-import { FormatError } from './byte-source.js';
-import type { ByteSource } from './byte-source.js';
+import { Fields, boxesIn, contentOfBox, empty, type Box } from './boxes.js';
+import { FormatError, type ByteSource } from './byte-source.js';
 import type { Changes } from './changes.js';
-import { itemsIn, mainItem, referencesIn } from './heif-items.js';
-import type { Item } from './heif-items.js';
+import { itemsIn, mainItem, referencesIn, type Item } from './heif-items.js';
 import type { PictureSize } from './picture-size.js';
 
 /** Items that are pictures, or say how others are put together. All others are texts, Exif, XMP and the like. */

@@ -1,7 +1,5 @@
-import { boxesIn, contentOfBox, empty } from './boxes.js';
-import type { Box } from './boxes.js';
-import { FormatError } from './byte-source.js';
-import type { ByteSource } from './byte-source.js';
+import { boxesIn, contentOfBox, empty, type Box } from './boxes.js';
+import { FormatError, type ByteSource } from './byte-source.js';
 import type { Changes } from './changes.js';
 import type { PictureSize } from './picture-size.js';
 

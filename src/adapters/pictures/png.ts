@@ -1,6 +1,5 @@
 import { crc32 } from 'node:zlib';
-import { FormatError } from './byte-source.js';
-import type { ByteSource } from './byte-source.js';
+import { FormatError, type ByteSource } from './byte-source.js';
 import type { Changes } from './changes.js';
 import { onlyOrientation, orientationIn, turned } from './exif.js';
 import type { PictureSize } from './picture-size.js';

@@ -7,8 +7,7 @@ import { heic, heicWithGainMap } from '../../../test/testkit/data/iso-files.js';
 import { picture, readerOf } from '../../../test/testkit/data/media.js';
 import { temporaryFolder } from '../../../test/testkit/temporary-folder.js';
 import { Decoder } from './decoder.js';
-import { FilePictures } from './file-pictures.js';
-import type { FilePicturesOptions } from './file-pictures.js';
+import { FilePictures, type FilePicturesOptions } from './file-pictures.js';
 
 async function start(options: Partial<FilePicturesOptions> = {}) {
   const folder = await temporaryFolder();

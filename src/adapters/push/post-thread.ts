@@ -1,12 +1,9 @@
 // Runs in a thread of its own (threaded-post.ts): encrypts and sends messages.
 import { getPriority, setPriority } from 'node:os';
 import { parentPort, workerData } from 'node:worker_threads';
-import { useProxy } from '../../platform/proxy/outgoing-proxy.js';
-import type { ProxySettings } from '../../platform/proxy/outgoing-proxy.js';
-import { PushPost } from './push-post.js';
-import type { PostOptions } from './push-post.js';
-import { gathering } from './threaded-post.js';
-import type { PostBatch, PostReply } from './threaded-post.js';
+import { useProxy, type ProxySettings } from '../../platform/proxy/outgoing-proxy.js';
+import { PushPost, type PostOptions } from './push-post.js';
+import { gathering, type PostBatch, type PostReply } from './threaded-post.js';
 
 /**
  * Messages of people come first. With the lowest priority, the thread would get no time on a busy machine. Linux has a

@@ -1,6 +1,5 @@
 import { createECDH } from 'node:crypto';
-import { request as httpRequest } from 'node:http';
-import type { Agent as HttpAgent, IncomingMessage } from 'node:http';
+import { request as httpRequest, type Agent as HttpAgent, type IncomingMessage } from 'node:http';
 import { request as httpsRequest } from 'node:https';
 import { encrypt } from 'http_ece';
 import { KeyedSemaphore } from '../../chat/concurrency/keyed-semaphore.js';

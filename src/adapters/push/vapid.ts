@@ -1,5 +1,4 @@
-import { createPrivateKey, sign } from 'node:crypto';
-import type { KeyObject } from 'node:crypto';
+import { createPrivateKey, sign, type KeyObject } from 'node:crypto';
 import { lruCache } from '../../chat/concurrency/lru-cache.js';
 import type { PushKeyPair } from '../../features/messaging/notifications/push/push-service.js';
 

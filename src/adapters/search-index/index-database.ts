@@ -6,8 +6,7 @@ import type {
   IndexWrite,
 } from '../../features/messaging/search/search-index.js';
 import { IndexFinder } from './index-finder.js';
-import { IndexRows, endOfLog, placeOf } from './index-rows.js';
-import type { KnownConversation } from './index-rows.js';
+import { IndexRows, endOfLog, placeOf, type KnownConversation } from './index-rows.js';
 import { wordsOf } from './index-words.js';
 
 /** Written pages of the index per step of `merge`. */

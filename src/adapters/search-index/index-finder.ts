@@ -1,14 +1,13 @@
 import { readableUpTo } from '../../chat/tables/readable-ranges.js';
-import { byPlace } from '../../features/messaging/search/search-index.js';
-import type {
-  IndexResponse,
-  IndexQuery,
-  IndexedPart,
-  Place,
-  SearchedConversation,
+import {
+  byPlace,
+  type IndexResponse,
+  type IndexQuery,
+  type IndexedPart,
+  type Place,
+  type SearchedConversation,
 } from '../../features/messaging/search/search-index.js';
-import { numbersAt, placeOf } from './index-rows.js';
-import type { IndexRows, KnownConversation } from './index-rows.js';
+import { numbersAt, placeOf, type IndexRows, type KnownConversation } from './index-rows.js';
 import { matchOf, withSenders } from './index-words.js';
 
 /** Milliseconds that a search can take. */

@@ -1,13 +1,12 @@
-import { spawn } from 'node:child_process';
-import type { ChildProcess } from 'node:child_process';
+import { spawn, type ChildProcess } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { SearchIndexError } from '../../features/messaging/search/search-index.js';
-import type {
-  IndexResponse,
-  IndexedPart,
-  IndexQuery,
-  IndexWrite,
-  SearchIndex,
+import {
+  SearchIndexError,
+  type IndexResponse,
+  type IndexedPart,
+  type IndexQuery,
+  type IndexWrite,
+  type SearchIndex,
 } from '../../features/messaging/search/search-index.js';
 import { keepRunning } from '../../platform/keep-running.js';
 import { packagePath } from '../../platform/package-path.js';

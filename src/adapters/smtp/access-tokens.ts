@@ -1,7 +1,6 @@
 import type { OAuth2Settings } from '../../features/messaging/notifications/email/mail-service.js';
 import type { Detour } from '../outbound-http/dial.js';
-import { requestUrl } from '../outbound-http/request-url.js';
-import type { UrlResponse } from '../outbound-http/request-url.js';
+import { requestUrl, type UrlResponse } from '../outbound-http/request-url.js';
 import type { SavedTokens } from './token-file.js';
 
 const maxResponseLength = 65_536;

@@ -10,8 +10,7 @@ import type {
   MailOutcome,
   MailService,
 } from '../../features/messaging/notifications/email/mail-service.js';
-import { dial } from '../outbound-http/dial.js';
-import type { Destination } from '../outbound-http/dial.js';
+import { dial, type Destination } from '../outbound-http/dial.js';
 import { sendByBestWay } from '../outbound-http/ways.js';
 import { AccessTokens } from './access-tokens.js';
 import { mailProbe, rateLimited } from './mail-probe.js';

@@ -1,13 +1,11 @@
 import { maxFiles } from '../../model/file-name.js';
 import type { ChatContext } from '../context/chat-context.js';
-import { ownsFile } from '../context/reach.js';
-import type { Uploader } from '../context/reach.js';
+import { ownsFile, type Uploader } from '../context/reach.js';
 import { isId } from '../context/ids.js';
 import type { FileInfo } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
 import { transact } from '../store-access/transaction.js';
-import { toAttached } from '../tables/attached-file.js';
-import type { AttachedFile } from '../tables/attached-file.js';
+import { toAttached, type AttachedFile } from '../tables/attached-file.js';
 import type { FileRecord } from '../tables/file-tables.js';
 import { tables } from '../tables/tables.js';
 

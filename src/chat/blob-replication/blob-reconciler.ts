@@ -1,7 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { Job } from '../../platform/jobs/job.js';
-import { BlobError, chunkName } from '../../storage/blobs/blob-store.js';
-import type { BlobStore, Chunk } from '../../storage/blobs/blob-store.js';
+import { BlobError, chunkName, type BlobStore, type Chunk } from '../../storage/blobs/blob-store.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { readAllPacks } from '../packs/conversation-packs.js';
 import { packFileOf } from '../packs/pack-tables.js';
@@ -10,8 +9,7 @@ import { tables } from '../tables/tables.js';
 import { FingerprintSet } from '../store-access/fingerprint-set.js';
 import { importUnfinished } from '../store-access/import-state.js';
 import { read } from '../store-access/read-rows.js';
-import { BlobScrubber } from './blob-scrubber.js';
-import type { BlobScrubberOptions } from './blob-scrubber.js';
+import { BlobScrubber, type BlobScrubberOptions } from './blob-scrubber.js';
 import { storedChunks } from './stored-chunks.js';
 
 /**

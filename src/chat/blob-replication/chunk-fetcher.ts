@@ -1,5 +1,4 @@
-import { Job } from '../../platform/jobs/job.js';
-import type { JobObserver } from '../../platform/jobs/job.js';
+import { Job, type JobObserver } from '../../platform/jobs/job.js';
 import type { BlobStore, Chunk } from '../../storage/blobs/blob-store.js';
 import type { ChangeBatch } from '../../storage/kv/store.js';
 import { chunksOf, packTables } from '../packs/pack-tables.js';

@@ -1,5 +1,4 @@
-import { chunkName } from '../../storage/blobs/blob-store.js';
-import type { Chunk } from '../../storage/blobs/blob-store.js';
+import { chunkName, type Chunk } from '../../storage/blobs/blob-store.js';
 import { keyAfter } from '../../storage/kv/key-codec.js';
 import type { Store } from '../../storage/kv/store.js';
 import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';

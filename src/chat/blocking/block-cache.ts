@@ -2,8 +2,7 @@ import type { Store } from '../../storage/kv/store.js';
 import { LoadingCache } from '../concurrency/loading-cache.js';
 import { read } from '../store-access/read-rows.js';
 import { tables } from '../tables/tables.js';
-import { readBlocked } from './ignored-senders.js';
-import type { Blocked } from './ignored-senders.js';
+import { readBlocked, type Blocked } from './ignored-senders.js';
 
 const most = 50_000;
 const nobody: Blocked = new Set();

@@ -16,17 +16,20 @@ import type { DirectConversations } from '../membership/direct-conversations.js'
 import { readableBy } from '../membership/direct-heads.js';
 import { readDirectOf } from '../membership/direct-records.js';
 import { ownDirect } from '../membership/own-directs.js';
-import { movedTo } from '../membership/sections.js';
-import type { Sectioned } from '../membership/sections.js';
-import { countedAfter, endedMark, markPoint, unreadFromAfter } from '../membership/unread-marks.js';
-import type { MarkedFrom } from '../membership/unread-marks.js';
+import { movedTo, type Sectioned } from '../membership/sections.js';
+import {
+  countedAfter,
+  endedMark,
+  markPoint,
+  unreadFromAfter,
+  type MarkedFrom,
+} from '../membership/unread-marks.js';
 import { Pagination } from '../pagination/pagination.js';
 import { callerProfile, transactAs } from '../people/account-lookup.js';
 import { readRow } from '../store-access/read-rows.js';
 import { readIn } from '../tables/group-tables.js';
 import { isReadable, readableUpTo } from '../tables/readable-ranges.js';
-import type { EntryRecord } from '../tables/tables.js';
-import { tables } from '../tables/tables.js';
+import { tables, type EntryRecord } from '../tables/tables.js';
 import { transact } from '../store-access/transaction.js';
 import type { ThreadReaders } from '../threads/thread-readers.js';
 import { readNews } from '../threads/thread-scans.js';

@@ -6,8 +6,7 @@ import { firstWhere } from '../../platform/sorted/first-where.js';
 import type { ChangeBatch, Revision, Store } from '../../storage/kv/store.js';
 import { isGroupId } from '../context/ids.js';
 import type { Accesses } from '../membership/access.js';
-import { ListReader, unlisted } from './list-reader.js';
-import type { ListQuery, OwnConversation, Rank } from './list-reader.js';
+import { ListReader, unlisted, type ListQuery, type OwnConversation, type Rank } from './list-reader.js';
 import { RecentChanges } from './recent-changes.js';
 
 export const mostCachedRanks = 200_000;

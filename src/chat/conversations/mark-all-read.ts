@@ -1,8 +1,7 @@
 import { hasAnythingUnread } from '../../model/unread.js';
 import type { Caller, Conversation } from '../context/types.js';
 import { isRefusal } from '../errors/chat-error.js';
-import { conversationPages } from './conversation-pages.js';
-import type { ConversationLister } from './conversation-pages.js';
+import { conversationPages, type ConversationLister } from './conversation-pages.js';
 import type { MarkReadRequest } from './conversations.js';
 
 /** Number of cursors that are written at the same time. */

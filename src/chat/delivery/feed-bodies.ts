@@ -3,14 +3,17 @@ import type { ChatContext } from '../context/chat-context.js';
 import { isGroupId } from '../context/ids.js';
 import type { EventBody } from '../context/types.js';
 import type { GroupPeople } from '../membership/group-people.js';
-import { directMembers } from '../message-log/member-lookup.js';
-import type { MemberLookup } from '../message-log/member-lookup.js';
+import { directMembers, type MemberLookup } from '../message-log/member-lookup.js';
 import { toMessage } from '../message-log/to-message.js';
-import { peopleInUpdate, readReactors, updateBody, withOwn } from '../message-views/message-updates.js';
-import type { MessageUpdate } from '../message-views/message-updates.js';
+import {
+  peopleInUpdate,
+  readReactors,
+  updateBody,
+  withOwn,
+  type MessageUpdate,
+} from '../message-views/message-updates.js';
 import { readRow } from '../store-access/read-rows.js';
-import type { InfoRecord } from '../tables/tables.js';
-import { tables } from '../tables/tables.js';
+import { tables, type InfoRecord } from '../tables/tables.js';
 import type { FeedChange } from './feed-change.js';
 
 type NewMessage = FeedChange & { readonly type: 'message' };

@@ -10,21 +10,23 @@ import type { ListenerAccess } from '../membership/access.js';
 import type { GroupPeople } from '../membership/group-people.js';
 import { MessageUpdates } from '../message-views/message-updates.js';
 import type { PrivacyStore } from '../people/privacy-store.js';
-import { everything } from '../tables/readable-ranges.js';
-import type { Readable } from '../tables/readable-ranges.js';
-import { tables } from '../tables/tables.js';
-import type { HeadRecord } from '../tables/tables.js';
+import { everything, type Readable } from '../tables/readable-ranges.js';
+import { tables, type HeadRecord } from '../tables/tables.js';
 import { partitions } from '../tables/partitions.js';
-import { partitionOf } from '../tables/partition-of.js';
-import type { Partition } from '../tables/partition-of.js';
+import { partitionOf, type Partition } from '../tables/partition-of.js';
 import { decodeThreadChange } from '../threads/thread-events.js';
 import { showsThreads } from '../threads/threads.js';
 import type { ChangeEvents } from './change-events.js';
 import { FeedBodies } from './feed-bodies.js';
-import { decodeChange, groupEntryOf, headsWithBlocks, isLogRow, withoutDeletedRuns } from './feed-change.js';
-import type { FeedChange } from './feed-change.js';
-import { FeedListeners, Offers } from './feed-listeners.js';
-import type { FeedListener } from './feed-listeners.js';
+import {
+  decodeChange,
+  groupEntryOf,
+  headsWithBlocks,
+  isLogRow,
+  withoutDeletedRuns,
+  type FeedChange,
+} from './feed-change.js';
+import { FeedListeners, Offers, type FeedListener } from './feed-listeners.js';
 import { mayEndAccess } from './may-end-access.js';
 
 const retryDelays = [50, 200, 1_000] as const;

@@ -9,8 +9,7 @@ import type { CatchUp, Step } from './catch-up.js';
 import { listEvents } from './change-events.js';
 import type { FeedBatch, FeedChange } from './feed-change.js';
 import type { Feed } from './feed.js';
-import { wants } from './subscriber.js';
-import type { Subscriber } from './subscriber.js';
+import { wants, type Subscriber } from './subscriber.js';
 
 export type LiveStep = Step & { readonly conversationId: string };
 

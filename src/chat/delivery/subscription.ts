@@ -1,6 +1,10 @@
 import { reaches } from '../context/reach.js';
-import { continueRequest, withLocalReads, withReadBarrier } from '../../storage/kv/read-barrier.js';
-import type { ScopeRunner } from '../../storage/kv/read-barrier.js';
+import {
+  continueRequest,
+  withLocalReads,
+  withReadBarrier,
+  type ScopeRunner,
+} from '../../storage/kv/read-barrier.js';
 import type { SessionStore } from '../auth/sessions/session-store.js';
 import type { IgnoredReactions } from '../blocking/ignored-reactions.js';
 import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
@@ -23,12 +27,9 @@ import type { FeedBatch, FeedChange } from './feed-change.js';
 import { FeedQueue } from './feed-queue.js';
 import type { Feed } from './feed.js';
 import { withKeywordHit } from './keyword-events.js';
-import { LiveSteps, preparedMessages } from './live-steps.js';
-import type { LiveStep } from './live-steps.js';
-import { ResumePosition } from './resume-position.js';
-import type { Starts } from './resume-position.js';
-import { wants } from './subscriber.js';
-import type { Subscriber } from './subscriber.js';
+import { LiveSteps, preparedMessages, type LiveStep } from './live-steps.js';
+import { ResumePosition, type Starts } from './resume-position.js';
+import { wants, type Subscriber } from './subscriber.js';
 
 /**
  * Approximate maximum of bytes that wait for a subscriber. A slower one discards them and reads the store

@@ -11,10 +11,13 @@ import { tables } from '../tables/tables.js';
 import { CatchUp } from './catch-up.js';
 import type { SubscribeRequest } from './delivery.js';
 import type { Feed } from './feed.js';
-import { ResumePosition } from './resume-position.js';
-import type { Starts } from './resume-position.js';
-import { Subscription } from './subscription.js';
-import type { SubscriptionDependencies, SubscriptionRegistry, SubscriptionStart } from './subscription.js';
+import { ResumePosition, type Starts } from './resume-position.js';
+import {
+  Subscription,
+  type SubscriptionDependencies,
+  type SubscriptionRegistry,
+  type SubscriptionStart,
+} from './subscription.js';
 
 const maxCursors = 10_000;
 const maxStreams = 100;

@@ -1,5 +1,12 @@
-import { admit, dismiss, findHeir, heirOf, isLastPerson, promote } from '../commits/groups/group-roster.js';
-import type { Heir } from '../commits/groups/group-roster.js';
+import {
+  admit,
+  dismiss,
+  findHeir,
+  heirOf,
+  isLastPerson,
+  promote,
+  type Heir,
+} from '../commits/groups/group-roster.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { requireUnencrypted } from '../context/ids.js';
 import { isSystemGroup } from '../context/system-ids.js';

@@ -1,8 +1,12 @@
 import { day } from '../../platform/time/durations.js';
-import { readGroup, readMembers } from '../commits/groups/group-state.js';
-import type { GroupState } from '../commits/groups/group-state.js';
-import { isCreatorActive, lets, readInvitation, works } from '../commits/groups/invitation-use.js';
-import type { UsedInvitation } from '../commits/groups/invitation-use.js';
+import { readGroup, readMembers, type GroupState } from '../commits/groups/group-state.js';
+import {
+  isCreatorActive,
+  lets,
+  readInvitation,
+  works,
+  type UsedInvitation,
+} from '../commits/groups/invitation-use.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { confirmedTime } from '../context/confirmed-time.js';
 import type { Caller, Invitation, InvitedGroup } from '../context/types.js';

@@ -1,6 +1,12 @@
 import { addedAtOnce } from '../../model/limits.js';
-import { dismiss, findHeir, heirOf, isLastPerson, promote } from '../commits/groups/group-roster.js';
-import type { Heir } from '../commits/groups/group-roster.js';
+import {
+  dismiss,
+  findHeir,
+  heirOf,
+  isLastPerson,
+  promote,
+  type Heir,
+} from '../commits/groups/group-roster.js';
 import type { Join } from '../commits/groups/member-changes.js';
 import type { ChatContext } from '../context/chat-context.js';
 import type { Caller, MemberRole } from '../context/types.js';
@@ -9,8 +15,7 @@ import { ChatError } from '../errors/chat-error.js';
 import { ignoreUnavailable } from '../errors/ignore-unavailable.js';
 import type { Accesses } from '../membership/access.js';
 import { findMember } from '../membership/find-member.js';
-import { GroupEntries } from '../membership/group-entries.js';
-import type { MemberRows, Newcomer } from '../membership/group-entries.js';
+import { GroupEntries, type MemberRows, type Newcomer } from '../membership/group-entries.js';
 import { authorize, requireWritable } from '../membership/group-permissions.js';
 import { callerProfile, findAccount } from '../people/account-lookup.js';
 import { foldUsername, validateAnyName, validateUsername } from '../people/username.js';

@@ -1,5 +1,4 @@
-import { findHeir, heirOf, promote } from '../commits/groups/group-roster.js';
-import type { Heir } from '../commits/groups/group-roster.js';
+import { findHeir, heirOf, promote, type Heir } from '../commits/groups/group-roster.js';
 import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { readEntryPages } from '../membership/conversation-entries.js';

@@ -6,12 +6,10 @@ import type { Caller, GroupSummary, Page, PageRequest } from '../context/types.j
 import { hasPreview } from '../membership/access.js';
 import { isJoinable } from '../membership/group-permissions.js';
 import { shownReceipts } from '../membership/read-receipt-settings.js';
-import { namePosition, scanNames } from '../pagination/name-scan.js';
-import type { NamePaging } from '../pagination/name-scan.js';
+import { namePosition, scanNames, type NamePaging } from '../pagination/name-scan.js';
 import { Pagination } from '../pagination/pagination.js';
 import type { ScanLimiter } from '../pagination/scan-limiter.js';
-import { parseWildcard } from '../pagination/wildcard.js';
-import type { Wildcard } from '../pagination/wildcard.js';
+import { parseWildcard, type Wildcard } from '../pagination/wildcard.js';
 import { anyone, requireShortText } from '../people/people-search.js';
 import type { Usernames } from '../people/usernames.js';
 import { read } from '../store-access/read-rows.js';

@@ -1,8 +1,6 @@
 import { ChatError } from '../errors/chat-error.js';
-import { everything, intersection, isReadable } from '../tables/readable-ranges.js';
-import type { Readable } from '../tables/readable-ranges.js';
-import type { HeadRecord } from '../tables/tables.js';
-import { tables } from '../tables/tables.js';
+import { everything, intersection, isReadable, type Readable } from '../tables/readable-ranges.js';
+import { tables, type HeadRecord } from '../tables/tables.js';
 
 // A block closes the direct conversation for the person who blocks, from the next message on. This is stored
 // in the head of the conversation, which every commit checks. So each message is either sent before the block

@@ -2,9 +2,8 @@ import type { Store } from '../../storage/kv/store.js';
 import type { Conversation, Message, Notifications } from '../context/types.js';
 import { read } from '../store-access/read-rows.js';
 import type { RowOf } from '../tables/table.js';
-import type { InfoRecord } from '../tables/tables.js';
 import type { MessageRecord } from '../tables/message-record.js';
-import { tables } from '../tables/tables.js';
+import { tables, type InfoRecord } from '../tables/tables.js';
 
 /** A direct conversation's records without its messages. */
 export type DirectRecords = {

@@ -1,7 +1,6 @@
 import { isBot } from '../../model/bots.js';
 import type { MemberRole } from '../context/types.js';
-import { ChatError } from '../errors/chat-error.js';
-import type { Reason } from '../errors/chat-error.js';
+import { ChatError, type Reason } from '../errors/chat-error.js';
 import type { GroupRecord, MemberRecord } from '../tables/group-tables.js';
 
 /** What a member can be allowed to do in a group. */

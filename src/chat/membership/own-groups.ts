@@ -3,8 +3,7 @@ import { foldUsername } from '../people/username.js';
 import { read, readSnapshot } from '../store-access/read-rows.js';
 import type { GroupEntryRecord } from '../tables/group-tables.js';
 import { tables } from '../tables/tables.js';
-import { decodeGroupAccess } from './access.js';
-import type { Accesses, GroupAccess } from './access.js';
+import { decodeGroupAccess, type Accesses, type GroupAccess } from './access.js';
 import { readEntryPages } from './conversation-entries.js';
 
 /** A group as one of its members sees it. */

@@ -1,8 +1,7 @@
 import { limits } from '../../storage/kv/limits.js';
 import type { Store } from '../../storage/kv/store.js';
 import type { Message, Reaction } from '../context/types.js';
-import { readRows } from '../store-access/read-rows.js';
-import type { Results } from '../store-access/read-rows.js';
+import { readRows, type Results } from '../store-access/read-rows.js';
 import type { AnnotationRecord } from '../tables/change-tables.js';
 import type { RowOf } from '../tables/table.js';
 import { tables } from '../tables/tables.js';

@@ -1,7 +1,6 @@
 // The two stored forms of the change log: a row for each entry, and merged rows for the older ones.
 import type { Revision } from '../../storage/kv/store.js';
-import type { ChangeRecord } from '../tables/change-tables.js';
-import { changeTables } from '../tables/change-tables.js';
+import { changeTables, type ChangeRecord } from '../tables/change-tables.js';
 import { fromDeltas, toDeltas } from '../tables/deltas.js';
 import type { RowOf } from '../tables/table.js';
 

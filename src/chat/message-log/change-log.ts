@@ -4,8 +4,7 @@ import { read } from '../store-access/read-rows.js';
 import type { ChangeRecord } from '../tables/change-tables.js';
 import type { RowRange } from '../tables/table.js';
 import { tables } from '../tables/tables.js';
-import { changeBlockOf, decodeMergedChanges, toChangeEntry } from './change-entries.js';
-import type { ChangeEntry } from './change-entries.js';
+import { changeBlockOf, decodeMergedChanges, toChangeEntry, type ChangeEntry } from './change-entries.js';
 
 /**
  * The change log of a conversation says which messages were deleted for everyone, edited, pinned or reacted to, in that

@@ -1,7 +1,12 @@
 import type { MemberLookup } from './member-lookup.js';
 import { urgentLimits } from '../../model/content/urgent.js';
-import { pollLimits } from '../../model/content/content.js';
-import type { Call, Content, ContentInput, PollInput } from '../../model/content/content.js';
+import {
+  pollLimits,
+  type Call,
+  type Content,
+  type ContentInput,
+  type PollInput,
+} from '../../model/content/content.js';
 import { legacyContent } from '../../model/content/legacy.js';
 import { ChatError } from '../errors/chat-error.js';
 import type { MessageRecord } from '../tables/message-record.js';

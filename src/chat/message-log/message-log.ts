@@ -1,7 +1,6 @@
 import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { Entry, Put, ReadRequest, Revision, Store } from '../../storage/kv/store.js';
-import { readRow, requestsOf, resultsOf } from '../store-access/read-rows.js';
-import type { Query, Results } from '../store-access/read-rows.js';
+import { readRow, requestsOf, resultsOf, type Query, type Results } from '../store-access/read-rows.js';
 import type { MessageRecord } from '../tables/message-record.js';
 import { tables } from '../tables/tables.js';
 

@@ -1,8 +1,7 @@
 import { limits } from '../../storage/kv/limits.js';
 import type { Store } from '../../storage/kv/store.js';
 import { read, readRows } from '../store-access/read-rows.js';
-import { intersection } from '../tables/readable-ranges.js';
-import type { Readable } from '../tables/readable-ranges.js';
+import { intersection, type Readable } from '../tables/readable-ranges.js';
 import type { RowOf } from '../tables/table.js';
 import { tables } from '../tables/tables.js';
 import type { ReplyRecord } from '../tables/thread-tables.js';

@@ -15,9 +15,8 @@ import {
 } from '../message-log/votes.js';
 import { readRows } from '../store-access/read-rows.js';
 import type { AnnotationRecord } from '../tables/change-tables.js';
-import type { HeadRecord } from '../tables/tables.js';
 import type { MessageRecord } from '../tables/message-record.js';
-import { tables } from '../tables/tables.js';
+import { tables, type HeadRecord } from '../tables/tables.js';
 import type { Partition } from '../tables/partition-of.js';
 
 /** A message that a commit has changed, with the details from other rows of the commit. */

@@ -20,8 +20,7 @@ import type {
 } from '../context/types.js';
 import { afterCommit } from '../errors/after-commit.js';
 import { ChatError } from '../errors/chat-error.js';
-import { previewFor } from '../membership/access.js';
-import type { Accesses } from '../membership/access.js';
+import { previewFor, type Accesses } from '../membership/access.js';
 import { isLogged, readLog } from '../message-log/change-log.js';
 import { checkContent, pollIn } from '../message-log/message-content.js';
 import { checkText } from '../message-log/message-text.js';

@@ -6,14 +6,12 @@ import { readRange } from '../store-access/read-all.js';
 import { tables } from '../tables/tables.js';
 import { PackFence } from './pack-fence.js';
 import type { PackFiles } from './pack-files.js';
-import { firstIn, messageSeries, numberOf, packOf, packSize } from './pack-keys.js';
-import type { Axis } from './pack-keys.js';
+import { firstIn, messageSeries, numberOf, packOf, packSize, type Axis } from './pack-keys.js';
 import { emptyMark, indexName, readMark } from './pack-mark.js';
 import { packTables } from './pack-tables.js';
 import type { SideRange } from './side-keys.js';
 import { collectSideRows, lastOldTurn, scanSideRows } from './side-scan.js';
-import { SideUpdate } from './side-update.js';
-import type { SideChanges } from './side-update.js';
+import { SideUpdate, type SideChanges } from './side-update.js';
 import { SideCache, SideView, StaleSnapshot } from './side-view.js';
 import { decodeRanges } from './tombstones.js';
 

@@ -4,8 +4,7 @@ import { limits } from '../../storage/kv/limits.js';
 import type { Entry, KeyRange, ReadRequest, Store } from '../../storage/kv/store.js';
 import { readRange } from '../store-access/read-all.js';
 import { conversationIds } from '../store-access/conversation-ids.js';
-import { chunksOf, packTables } from './pack-tables.js';
-import type { PackRecord } from './pack-tables.js';
+import { chunksOf, packTables, type PackRecord } from './pack-tables.js';
 
 /** All files of one conversation's packs. */
 export type ConversationPacks = {

@@ -3,8 +3,7 @@ import { isGroupId } from '../context/ids.js';
 import { decodeLogEnd, logEndRows } from '../message-log/log-ends.js';
 import { read } from '../store-access/read-rows.js';
 import { decodeMark, emptyMark } from './pack-mark.js';
-import type { MarkRecord, Watermark } from './pack-tables.js';
-import { packTables } from './pack-tables.js';
+import { packTables, type MarkRecord, type Watermark } from './pack-tables.js';
 
 /** How often a commit begins again because a range tombstone has changed the mark. */
 const attempts = 20;

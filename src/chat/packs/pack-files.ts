@@ -1,15 +1,12 @@
 import { LRUCache } from 'lru-cache';
-import { BlobError } from '../../storage/blobs/blob-store.js';
-import type { BlobStore } from '../../storage/blobs/blob-store.js';
+import { BlobError, type BlobStore } from '../../storage/blobs/blob-store.js';
 import { contentOf } from '../../storage/blobs/read-content.js';
 import { Semaphore } from '../concurrency/semaphore.js';
 import { UnreadablePack } from '../errors/unreadable-pack.js';
 import { tables } from '../tables/tables.js';
-import { decodeBlock } from './pack-block.js';
-import type { PackedRow } from './pack-block.js';
+import { decodeBlock, type PackedRow } from './pack-block.js';
 import { messageSeries, seriesBlocks } from './pack-keys.js';
-import { chunksOf, sizeOf } from './pack-tables.js';
-import type { PackRecord } from './pack-tables.js';
+import { chunksOf, sizeOf, type PackRecord } from './pack-tables.js';
 
 /** Memory for decompressed blocks: some 50,000 usual messages. */
 const cacheBytes = 16 * 1_024 * 1_024;

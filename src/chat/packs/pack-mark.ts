@@ -1,8 +1,7 @@
 import type { Entry, ReadOptions, Store } from '../../storage/kv/store.js';
 import type { RowOf } from '../tables/table.js';
 import type { Axis } from './pack-keys.js';
-import type { MarkRecord, Watermark } from './pack-tables.js';
-import { packTables } from './pack-tables.js';
+import { packTables, type MarkRecord, type Watermark } from './pack-tables.js';
 import type { SideRange } from './side-keys.js';
 
 export type Mark = Pick<RowOf<typeof packTables.mark>, 'record' | 'revision'>;

@@ -1,8 +1,6 @@
-import { blockBytes, hashBytes, chunkBytes } from '../../storage/blobs/blob-store.js';
-import type { Chunk } from '../../storage/blobs/blob-store.js';
+import { blockBytes, hashBytes, chunkBytes, type Chunk } from '../../storage/blobs/blob-store.js';
 import { keyIn } from '../tables/partitions.js';
-import { defineRecord, kinds } from '../tables/record.js';
-import type { RecordOf } from '../tables/record.js';
+import { defineRecord, kinds, type RecordOf } from '../tables/record.js';
 import { defineTable } from '../tables/table.js';
 import type { Axis } from './pack-keys.js';
 

@@ -5,21 +5,25 @@
 // 2. The file is stored on a majority of the nodes.
 // 3. One commit makes it the pack and its predecessor loose. It fails if the row of step 1 or the pack has changed.
 // 4. The store lets go of the rows, each only if it is still the one in the pack. Until then, they override their copies.
-import { chunkBytes } from '../../storage/blobs/blob-store.js';
-import type { BlobStore } from '../../storage/blobs/blob-store.js';
+import { chunkBytes, type BlobStore } from '../../storage/blobs/blob-store.js';
 import { decodeKey, keyAfter } from '../../storage/kv/key-codec.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { Check, Entry, Put, Write } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
 import type { RowOf } from '../tables/table.js';
-import { decodeBlock, encodeBlock } from './pack-block.js';
-import type { PackedRow } from './pack-block.js';
+import { decodeBlock, encodeBlock, type PackedRow } from './pack-block.js';
 import type { PackFiles } from './pack-files.js';
-import { blockOf, endOf, firstIn, messageSeries, numberOf } from './pack-keys.js';
-import { rowKey, senderSeries } from './pack-keys.js';
-import type { Series } from './pack-keys.js';
-import { chunkNames, packTables, sizeOf } from './pack-tables.js';
-import type { PackRecord } from './pack-tables.js';
+import {
+  blockOf,
+  endOf,
+  firstIn,
+  messageSeries,
+  numberOf,
+  rowKey,
+  senderSeries,
+  type Series,
+} from './pack-keys.js';
+import { chunkNames, packTables, sizeOf, type PackRecord } from './pack-tables.js';
 import type { SideUpdate } from './side-update.js';
 
 /** Number of rows in a read, and in a commit of step 4. Sends wait for such a commit, so it has to be short. */

@@ -10,8 +10,6 @@ import type {
   CommitResult,
   KeyRange,
   ReadOptions,
-} from '../../storage/kv/store.js';
-import type {
   ReadRequest,
   RequestOptions,
   Revision,
@@ -20,13 +18,10 @@ import type {
   Write,
 } from '../../storage/kv/store.js';
 import type { PackFiles } from './pack-files.js';
-import { decodeMark, reachesPacks } from './pack-mark.js';
-import type { Mark } from './pack-mark.js';
-import type { Watermark } from './pack-tables.js';
-import { packTables } from './pack-tables.js';
+import { decodeMark, reachesPacks, type Mark } from './pack-mark.js';
+import { packTables, type Watermark } from './pack-tables.js';
 import { PackedReader } from './packed-reader.js';
-import { sideKindOf, sideRangeOf } from './side-keys.js';
-import type { SideRange } from './side-keys.js';
+import { sideKindOf, sideRangeOf, type SideRange } from './side-keys.js';
 import { encodeRanges, isTombstone, tombstone } from './tombstones.js';
 import { commitToUpload, uploadOf } from './upload-commits.js';
 

@@ -1,5 +1,4 @@
-import { Job } from '../../platform/jobs/job.js';
-import type { JobResult } from '../../platform/jobs/job.js';
+import { Job, type JobResult } from '../../platform/jobs/job.js';
 import { hour } from '../../platform/time/durations.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
 import type { ChangeBatch, Store } from '../../storage/kv/store.js';

@@ -3,8 +3,7 @@
 // stores differences from the neighbour that makes them smallest. Rows that fit no table are stored as they are.
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib';
 import { pack, unpack } from 'msgpackr';
-import { decodeKey, encodeKey } from '../../storage/kv/key-codec.js';
-import type { KeyPart } from '../../storage/kv/key-codec.js';
+import { decodeKey, encodeKey, type KeyPart } from '../../storage/kv/key-codec.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { Revision } from '../../storage/kv/store.js';
 import { latin1 } from './side-keys.js';

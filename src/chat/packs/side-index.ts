@@ -6,12 +6,17 @@ import type { Entry } from '../../storage/kv/store.js';
 import { buildFilter, mayContain } from './bloom-filter.js';
 import type { PackFiles } from './pack-files.js';
 import { seriesBlocks } from './pack-keys.js';
-import type { PackRecord } from './pack-tables.js';
-import { packTables } from './pack-tables.js';
-import { decodeSideBlock, encodeSideBlock, sortRows } from './side-block.js';
-import type { SideRow } from './side-block.js';
-import { anchorOf, latin1, prefixOf, sideKey, sideKinds } from './side-keys.js';
-import type { SideKind, SideRange } from './side-keys.js';
+import { packTables, type PackRecord } from './pack-tables.js';
+import { decodeSideBlock, encodeSideBlock, sortRows, type SideRow } from './side-block.js';
+import {
+  anchorOf,
+  latin1,
+  prefixOf,
+  sideKey,
+  sideKinds,
+  type SideKind,
+  type SideRange,
+} from './side-keys.js';
 
 /** A page decodes whole blocks, so a block ends at either of these. */
 const blockLimits = { rows: 1_024, bytes: 131_072 };

@@ -4,8 +4,7 @@
 import { encodeKey } from '../../storage/kv/key-codec.js';
 import type { Key, KeyRange, ReadRequest } from '../../storage/kv/store.js';
 import { latestFirst } from '../tables/latest-first.js';
-import { packSize } from './pack-keys.js';
-import type { Axis } from './pack-keys.js';
+import { packSize, type Axis } from './pack-keys.js';
 
 export type SideKind = {
   readonly name: string;

@@ -11,13 +11,10 @@ import type {
   Store,
 } from '../../storage/kv/store.js';
 import type { PackFiles } from './pack-files.js';
-import { decodeMark, reachesPacks, readMark } from './pack-mark.js';
-import type { Mark } from './pack-mark.js';
+import { decodeMark, reachesPacks, readMark, type Mark } from './pack-mark.js';
 import { packTables } from './pack-tables.js';
-import { sortRows } from './side-block.js';
-import type { SideRow } from './side-block.js';
-import { keyRangeOf, sideKey, sideRange, sideRangeOf, suffixOf } from './side-keys.js';
-import type { SideRange } from './side-keys.js';
+import { sortRows, type SideRow } from './side-block.js';
+import { keyRangeOf, sideKey, sideRange, sideRangeOf, suffixOf, type SideRange } from './side-keys.js';
 import { SideCache, SideView, StaleSnapshot } from './side-view.js';
 import { isTombstone } from './tombstones.js';
 

@@ -4,8 +4,7 @@ import { limits } from '../../storage/kv/limits.js';
 import type { Entry, Store } from '../../storage/kv/store.js';
 import { latestFirst } from '../tables/latest-first.js';
 import { activitiesBetween, threadTables } from '../tables/thread-tables.js';
-import { packSize } from './pack-keys.js';
-import type { Axis } from './pack-keys.js';
+import { packSize, type Axis } from './pack-keys.js';
 import type { SideRow } from './side-block.js';
 import {
   anchorOf,
@@ -15,8 +14,8 @@ import {
   prefixOf,
   sideKinds,
   suffixOf,
+  type SideKind,
 } from './side-keys.js';
-import type { SideKind } from './side-keys.js';
 import { isTombstone } from './tombstones.js';
 
 /** Number of rows of each kind in a read. */

@@ -1,18 +1,13 @@
 import type { Check, Entry, Write } from '../../storage/kv/store.js';
 import type { PackFence } from './pack-fence.js';
 import type { PackFiles } from './pack-files.js';
-import { seriesBlocks } from './pack-keys.js';
-import type { Axis } from './pack-keys.js';
+import { seriesBlocks, type Axis } from './pack-keys.js';
 import { indexName, withRewritten } from './pack-mark.js';
-import type { PackRecord } from './pack-tables.js';
-import { packTables } from './pack-tables.js';
+import { packTables, type PackRecord } from './pack-tables.js';
 import { sortRows } from './side-block.js';
-import { SideIndex, buildIndex } from './side-index.js';
-import type { RowsByKind } from './side-index.js';
-import { packOfAnchor, sideKey, sideKinds } from './side-keys.js';
-import type { SideRange } from './side-keys.js';
-import { maxKindWeight, weightOf } from './side-scan.js';
-import type { FoundRow } from './side-scan.js';
+import { SideIndex, buildIndex, type RowsByKind } from './side-index.js';
+import { packOfAnchor, sideKey, sideKinds, type SideRange } from './side-keys.js';
+import { maxKindWeight, weightOf, type FoundRow } from './side-scan.js';
 import { isCovered, isTombstone } from './tombstones.js';
 
 /** Number of rows that the store lets go of in one commit. Each takes a check and a write, and so does the fence. */

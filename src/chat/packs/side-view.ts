@@ -4,15 +4,11 @@ import type { Entry, ReadOptions, ReadRequest, Revision, Store } from '../../sto
 import { readRange } from '../store-access/read-all.js';
 import type { PackFiles } from './pack-files.js';
 import type { Axis } from './pack-keys.js';
-import { indexName, isUnchanged, readMark } from './pack-mark.js';
-import type { Mark } from './pack-mark.js';
+import { indexName, isUnchanged, readMark, type Mark } from './pack-mark.js';
 import { packTables } from './pack-tables.js';
-import { sortRows } from './side-block.js';
-import type { SideRow } from './side-block.js';
-import { SideIndex } from './side-index.js';
-import type { SideBlock } from './side-index.js';
-import { packOfAnchor } from './side-keys.js';
-import type { SideRange } from './side-keys.js';
+import { sortRows, type SideRow } from './side-block.js';
+import { SideIndex, type SideBlock } from './side-index.js';
+import { packOfAnchor, type SideRange } from './side-keys.js';
 import { decodeRanges, isCovered } from './tombstones.js';
 
 const mebibyte = 1_024 * 1_024;

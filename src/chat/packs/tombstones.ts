@@ -1,8 +1,7 @@
 import { pack, unpack } from 'msgpackr';
 import type { Entry } from '../../storage/kv/store.js';
 import { packTables } from './pack-tables.js';
-import { keyRangeOf, sideRangeOf } from './side-keys.js';
-import type { SideRange } from './side-keys.js';
+import { keyRangeOf, sideRangeOf, type SideRange } from './side-keys.js';
 
 /** The value of a deleted side row that a pack may still have. MessagePack never uses this byte, so no record equals it. */
 export const tombstone: Uint8Array = Uint8Array.of(0xc1);

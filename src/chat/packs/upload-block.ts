@@ -7,8 +7,7 @@ import { StoreError } from '../../storage/kv/store-error.js';
 import type { Check, Entry, ReadRange, Write } from '../../storage/kv/store.js';
 import { tables } from '../tables/tables.js';
 import { packTables } from './pack-tables.js';
-import { decodeSideBlock, encodeSideBlock, sortRows } from './side-block.js';
-import type { SideRow } from './side-block.js';
+import { decodeSideBlock, encodeSideBlock, sortRows, type SideRow } from './side-block.js';
 import { latin1 } from './side-keys.js';
 
 /** Sorts after every ID. It names the partition of the blocks, and the last block, which is never deleted. */

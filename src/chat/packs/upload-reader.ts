@@ -1,8 +1,15 @@
 import { compareKeys, isWithin, keyAfter } from '../../storage/kv/key-codec.js';
 import { limits } from '../../storage/kv/limits.js';
 import { StoreError } from '../../storage/kv/store-error.js';
-import type { Entry, Key, KeyRange, ReadOptions, ReadRequest } from '../../storage/kv/store.js';
-import type { Snapshot, Store } from '../../storage/kv/store.js';
+import type {
+  Entry,
+  Key,
+  KeyRange,
+  ReadOptions,
+  ReadRequest,
+  Snapshot,
+  Store,
+} from '../../storage/kv/store.js';
 import { partitions } from '../tables/partitions.js';
 import { latin1 } from './side-keys.js';
 import { UploadBlock, allBlocks, blockRequest, lastId } from './upload-block.js';

@@ -1,6 +1,5 @@
 import { isTimeZone } from '../../platform/time/time-zone.js';
-import { ownPicture } from '../attachments/attachments.js';
-import type { Attachments } from '../attachments/attachments.js';
+import { ownPicture, type Attachments } from '../attachments/attachments.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { isId } from '../context/ids.js';
 import type { Caller, Page, Profile, Time } from '../context/types.js';
@@ -9,8 +8,7 @@ import { maxPageSize } from '../pagination/pagination.js';
 import type { ScanLimiter } from '../pagination/scan-limiter.js';
 import { transact } from '../store-access/transaction.js';
 import type { AccountRecord } from '../tables/account-tables.js';
-import { callerAccount, profileView, readAccounts, seenBy } from './account-lookup.js';
-import type { Reader } from './account-lookup.js';
+import { callerAccount, profileView, readAccounts, seenBy, type Reader } from './account-lookup.js';
 import { PeopleSearch } from './people-search.js';
 import { cleanDisplayName, cleanJobTitle, cleanStatus } from './profile-text.js';
 import type { PeopleRequest } from './profiles.js';

@@ -3,15 +3,14 @@
 import type { GapReason } from '../../model/content/on-call.js';
 import { WallClock } from '../../platform/time/wall-clock.js';
 import type { Time } from '../context/types.js';
-import { teamOfEntry } from '../tables/schedule-tables.js';
-import type {
-  OverrideRecord,
-  PastSettings,
-  ScheduleRecord,
-  StoredSettings,
+import {
+  teamOfEntry,
+  type OverrideRecord,
+  type PastSettings,
+  type ScheduleRecord,
+  type StoredSettings,
 } from '../tables/schedule-tables.js';
-import { Rotation } from './rotation.js';
-import type { Period } from './rotation.js';
+import { Rotation, type Period } from './rotation.js';
 
 /** Ids of the accounts that can be on call now. */
 type Active = Pick<ReadonlySet<string>, 'has'>;

@@ -1,7 +1,6 @@
 // Turns and restrictions are plain arithmetic on the readings of a `WallClock`, counted from the layer's start, so nothing
 // drifts. Only their boundaries are converted to instants.
-import { minutesPerWeek } from '../../model/content/on-call.js';
-import type { GapReason, WeeklyWindow } from '../../model/content/on-call.js';
+import { minutesPerWeek, type GapReason, type WeeklyWindow } from '../../model/content/on-call.js';
 import { hour, minute } from '../../platform/time/durations.js';
 import type { WallClock } from '../../platform/time/wall-clock.js';
 import type { Reading } from '../../platform/time/zone-offsets.js';

@@ -1,8 +1,7 @@
 import type { Store } from '../../storage/kv/store.js';
 import type { Time } from '../context/types.js';
 import { read, readRows } from '../store-access/read-rows.js';
-import { teamOfEntry } from '../tables/schedule-tables.js';
-import type { ScheduleRecord } from '../tables/schedule-tables.js';
+import { teamOfEntry, type ScheduleRecord } from '../tables/schedule-tables.js';
 import { tables } from '../tables/tables.js';
 import { Rota } from './rota.js';
 

@@ -2,8 +2,7 @@ import { createHash } from 'node:crypto';
 import type { ChatContext } from '../context/chat-context.js';
 import { readRow } from '../store-access/read-rows.js';
 import { tryTransact } from '../store-access/transaction.js';
-import { plainAccount } from '../tables/account-tables.js';
-import type { AccountRecord } from '../tables/account-tables.js';
+import { plainAccount, type AccountRecord } from '../tables/account-tables.js';
 import { tables } from '../tables/tables.js';
 
 /** The id of the account record that holds a team's name. It follows from the name, so a retry recognises the record. */

@@ -1,6 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Job } from '../../platform/jobs/job.js';
-import type { JobResult } from '../../platform/jobs/job.js';
+import { Job, type JobResult } from '../../platform/jobs/job.js';
 import { backOffDelay } from '../../platform/retry/back-off.js';
 import { isBadData } from '../../storage/kv/damaged-value.js';
 import { StoreError } from '../../storage/kv/store-error.js';
@@ -9,8 +8,7 @@ import type { ChatContext } from '../context/chat-context.js';
 import { withConfirmedReads } from '../store-access/confirmed-reads.js';
 import { conversationIds } from '../store-access/conversation-ids.js';
 import type { PackingOptions } from '../packs/packing-options.js';
-import { uploadAge, uploadMerges } from '../packs/upload-merges.js';
-import type { OldUpload } from '../packs/upload-merges.js';
+import { uploadAge, uploadMerges, type OldUpload } from '../packs/upload-merges.js';
 import { tables } from '../tables/tables.js';
 import { importUnfinished } from '../store-access/import-state.js';
 import { read, readRowPages } from '../store-access/read-rows.js';

@@ -1,8 +1,7 @@
 import type { Store } from '../../storage/kv/store.js';
 import { findAccount } from '../people/account-lookup.js';
 import { foldUsername } from '../people/username.js';
-import { readStaff } from './staff.js';
-import type { Staff } from './staff.js';
+import { readStaff, type Staff } from './staff.js';
 
 /** What the workspace would lose with this account. `staff`: as the commit has read it. */
 export type LastOwnerCheck = (

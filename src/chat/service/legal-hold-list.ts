@@ -3,8 +3,7 @@ import { isGroupId } from '../context/ids.js';
 import { ChatError } from '../errors/chat-error.js';
 import { foldUsername } from '../people/username.js';
 import { tables } from '../tables/tables.js';
-import type { HoldsRecord } from '../tables/service-tables.js';
-import { serviceTables } from '../tables/service-tables.js';
+import { serviceTables, type HoldsRecord } from '../tables/service-tables.js';
 import { read, readRow } from '../store-access/read-rows.js';
 
 /** Whether a legal hold covers a sender's messages. `sender`: the person's number in the conversation. */

@@ -5,8 +5,7 @@ import { tables } from '../tables/tables.js';
 import { resetLife } from '../tables/service-tables.js';
 import { read, readRows } from '../store-access/read-rows.js';
 import { recentAuditEntries } from './recent-audit-entries.js';
-import type { Staff } from './staff.js';
-import { isStaff } from './staff.js';
+import { isStaff, type Staff } from './staff.js';
 
 type Reader = Pick<Store, 'read'>;
 

@@ -2,17 +2,14 @@ import { Semaphore } from '../concurrency/semaphore.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { requireFinished } from '../store-access/import-state.js';
 import { optimistically } from '../store-access/optimistic.js';
-import { read } from '../store-access/read-rows.js';
-import type { Results } from '../store-access/read-rows.js';
+import { read, type Results } from '../store-access/read-rows.js';
 import { transact } from '../store-access/transaction.js';
 import { partitions } from '../tables/partitions.js';
 import type { RowRef } from '../tables/table.js';
 import { tables } from '../tables/tables.js';
 import { orphanedLinks } from './orphaned-links.js';
-import { ServiceTransaction, emptyLog } from './service-transaction.js';
-import type { AuditNote } from './service-transaction.js';
-import { Staff } from './staff.js';
-import type { Actor } from './staff.js';
+import { ServiceTransaction, emptyLog, type AuditNote } from './service-transaction.js';
+import { Staff, type Actor } from './staff.js';
 import { readSuspensions } from './suspension.js';
 
 /** Links that one commit ends, beside what else it writes. */

@@ -1,6 +1,5 @@
 import { withLocalReads } from '../../storage/kv/read-barrier.js';
-import { RateLimit } from '../concurrency/rate-limit.js';
-import type { Rate } from '../concurrency/rate-limit.js';
+import { RateLimit, type Rate } from '../concurrency/rate-limit.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { tables } from '../tables/tables.js';
 import type { ServiceStore } from './service-store.js';

@@ -1,7 +1,6 @@
 import type { Store } from '../../storage/kv/store.js';
 import { tables } from '../tables/tables.js';
-import { Staff, readStaff } from './staff.js';
-import type { Actor } from './staff.js';
+import { Staff, readStaff, type Actor } from './staff.js';
 
 /** A view of the store that throws ADMINISTRATORS_ONLY at each read unless the actor is an administrator. */
 export function staffReader(store: Store, actor: Actor): Pick<Store, 'read'> {

@@ -4,8 +4,7 @@ import type { ServiceRole } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
 import { readRow } from '../store-access/read-rows.js';
 import type { AccountRecord } from '../tables/account-tables.js';
-import type { StaffRecord } from '../tables/service-tables.js';
-import { serviceTables } from '../tables/service-tables.js';
+import { serviceTables, type StaffRecord } from '../tables/service-tables.js';
 
 /** Maximum number of owners and administrators. */
 const maxStaff = 100;

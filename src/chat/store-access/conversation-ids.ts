@@ -2,8 +2,7 @@ import { encodeKey } from '../../storage/kv/key-codec.js';
 import type { Key, KeyRange, ReadOptions, Store } from '../../storage/kv/store.js';
 import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
 import { partitions } from '../tables/partitions.js';
-import type { Query, Results } from './read-rows.js';
-import { requestsOf, resultsOf } from './read-rows.js';
+import { requestsOf, resultsOf, type Query, type Results } from './read-rows.js';
 
 const letters = Array.from('-0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ_abcdefghijklmnopqrstuvwxyz');
 const prefixes = [...letters, ...letters.map((letter) => `g${letter}`)]

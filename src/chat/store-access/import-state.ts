@@ -1,7 +1,6 @@
 import type { Entry, Store } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
-import { ChatError } from '../errors/chat-error.js';
-import type { FeatureReason } from '../errors/chat-error.js';
+import { ChatError, type FeatureReason } from '../errors/chat-error.js';
 import { tables } from '../tables/tables.js';
 import { readRow } from './read-rows.js';
 

@@ -1,6 +1,5 @@
 import { DamagedValue } from '../../storage/kv/damaged-value.js';
-import { compareKeys, keyAfter } from '../../storage/kv/key-codec.js';
-import type { KeyPart } from '../../storage/kv/key-codec.js';
+import { compareKeys, keyAfter, type KeyPart } from '../../storage/kv/key-codec.js';
 import type {
   Entry,
   KeyRange,
@@ -11,8 +10,7 @@ import type {
   Snapshot,
   Store,
 } from '../../storage/kv/store.js';
-import { RowRange, RowRef } from '../tables/table.js';
-import type { Row } from '../tables/table.js';
+import { RowRange, RowRef, type Row } from '../tables/table.js';
 import { readAll, readRange } from './read-all.js';
 import { readPages } from './read-pages.js';
 

@@ -17,8 +17,7 @@ import { ChatError } from '../errors/chat-error.js';
 import type { Row, RowRef } from '../tables/table.js';
 import { optimistically } from './optimistic.js';
 import { readAll } from './read-all.js';
-import { requestsOf, resultsOf, whole } from './read-rows.js';
-import type { Query, Results } from './read-rows.js';
+import { requestsOf, resultsOf, whole, type Query, type Results } from './read-rows.js';
 import { requireSchema } from './schema.js';
 
 type Committer = Pick<Store, 'read' | 'commit'>;

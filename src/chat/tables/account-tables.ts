@@ -1,5 +1,4 @@
-import { defineRecord, kinds, since } from './record.js';
-import type { RecordOf } from './record.js';
+import { defineRecord, kinds, since, type RecordOf } from './record.js';
 import { keyAs, keyIn, partitions } from './partitions.js';
 import { defineTable } from './table.js';
 

@@ -1,8 +1,7 @@
 import { firstAcknowledgement } from '../../model/content/urgent-actions.js';
 import type { Time } from '../context/types.js';
 import { keyIn } from './partitions.js';
-import { defineRecord, kinds } from './record.js';
-import type { RecordOf } from './record.js';
+import { defineRecord, kinds, type RecordOf } from './record.js';
 import type { StoredUrgent } from './stored-content.js';
 import { defineTable } from './table.js';
 

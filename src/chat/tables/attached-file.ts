@@ -1,10 +1,8 @@
 import type { Entry, Put, Write } from '../../storage/kv/store.js';
 import type { FileInfo } from '../context/types.js';
-import type { FileRecord } from './file-tables.js';
-import { fileTables } from './file-tables.js';
+import { fileTables, type FileRecord } from './file-tables.js';
 import { latestFirst } from './latest-first.js';
-import { isStoredKind, withKind } from './stored-kind.js';
-import type { StoredKind } from './stored-kind.js';
+import { isStoredKind, withKind, type StoredKind } from './stored-kind.js';
 
 /**
  * A file in the record of a message, so that reading messages needs no further reads: id, name, type, size,

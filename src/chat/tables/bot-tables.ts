@@ -1,6 +1,5 @@
 import { keyIn } from './partitions.js';
-import { defineRecord, kinds, optionalSince } from './record.js';
-import type { RecordOf } from './record.js';
+import { defineRecord, kinds, optionalSince, type RecordOf } from './record.js';
 import { defineTable } from './table.js';
 
 const { text, time, flag } = kinds;

@@ -1,8 +1,7 @@
 import { isoTime } from '../context/iso-time.js';
 import type { Time } from '../context/types.js';
 import { keyIn } from './partitions.js';
-import { defineRecord, kinds } from './record.js';
-import type { RecordOf } from './record.js';
+import { defineRecord, kinds, type RecordOf } from './record.js';
 import { defineTable } from './table.js';
 
 const { number, time, listOf, text, bytes } = kinds;

@@ -1,6 +1,5 @@
 import { keyIn } from './partitions.js';
-import { defineCompactRecord, defineRecord, kinds, optionalSince, since } from './record.js';
-import type { RecordOf } from './record.js';
+import { defineCompactRecord, defineRecord, kinds, optionalSince, since, type RecordOf } from './record.js';
 import { isStoredKind } from './stored-kind.js';
 import { defineTable } from './table.js';
 

@@ -1,7 +1,6 @@
 import { keyAs, keyIn, partitions } from './partitions.js';
 import { isRanges } from './readable-ranges.js';
-import { defineCompactRecord, defineRecord, kinds, optionalSince, since } from './record.js';
-import type { RecordOf } from './record.js';
+import { defineCompactRecord, defineRecord, kinds, optionalSince, since, type RecordOf } from './record.js';
 import { defineTable } from './table.js';
 
 const { text, number, time, bytes, flag, listOf, oneOf } = kinds;

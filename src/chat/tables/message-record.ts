@@ -1,8 +1,6 @@
 import { isAttachedFile } from './attached-file.js';
-import { defineCompactRecord, kinds, optionalSince, since } from './record.js';
-import type { RecordOf } from './record.js';
-import { isStoredContent } from './stored-content.js';
-import type { StoredContent } from './stored-content.js';
+import { defineCompactRecord, kinds, optionalSince, since, type RecordOf } from './record.js';
+import { isStoredContent, type StoredContent } from './stored-content.js';
 import { isStoredTeamMention } from './team-tables.js';
 
 const { text, number, time, flag, maybe, listOf, oneOf } = kinds;

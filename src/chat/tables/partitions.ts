@@ -1,5 +1,4 @@
-import { rangeOf } from '../../storage/kv/key-codec.js';
-import type { KeyPart } from '../../storage/kv/key-codec.js';
+import { rangeOf, type KeyPart } from '../../storage/kv/key-codec.js';
 import type { Key, KeyRange } from '../../storage/kv/store.js';
 
 /**

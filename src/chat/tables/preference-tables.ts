@@ -1,5 +1,4 @@
-import { layoutNames } from '../../model/layout.js';
-import type { Preferences } from '../../model/layout.js';
+import { layoutNames, type Preferences } from '../../model/layout.js';
 import type { Entry } from '../../storage/kv/store.js';
 import { keyIn } from './partitions.js';
 import { defineRecord, kinds } from './record.js';

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
 import { pack, unpack } from 'msgpackr';
-import { defineCompactRecord, defineRecord, kinds, optionalSince, since } from './record.js';
-import type { RecordOf } from './record.js';
+import { defineCompactRecord, defineRecord, kinds, optionalSince, since, type RecordOf } from './record.js';
 
 const pet = defineRecord('pet', {
   name: kinds.text,

@@ -1,8 +1,7 @@
 import type { WeeklyWindow } from '../../model/content/on-call.js';
 import type { Time } from '../context/types.js';
 import { keyIn } from './partitions.js';
-import { defineRecord, kinds, optionalSince } from './record.js';
-import type { RecordOf } from './record.js';
+import { defineRecord, kinds, optionalSince, type RecordOf } from './record.js';
 import { defineTable } from './table.js';
 
 const { text, number, time, flag, listOf, maybe } = kinds;

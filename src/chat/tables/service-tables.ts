@@ -1,7 +1,6 @@
 import type { ServiceSettings, Suspension } from '../context/types.js';
 import { keyIn } from './partitions.js';
-import { defineRecord, kinds, optionalSince, since } from './record.js';
-import type { RecordOf } from './record.js';
+import { defineRecord, kinds, optionalSince, since, type RecordOf } from './record.js';
 import { defineTable } from './table.js';
 
 const { text, number, time, flag, listOf, oneOf } = kinds;

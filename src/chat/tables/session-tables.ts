@@ -1,7 +1,6 @@
 import { botReaches, botScopes } from '../../model/bots.js';
 import { isoTime } from '../context/iso-time.js';
-import { defineRecord, kinds, optionalSince, since } from './record.js';
-import type { RecordOf } from './record.js';
+import { defineRecord, kinds, optionalSince, since, type RecordOf } from './record.js';
 import { keyIn } from './partitions.js';
 import { defineTable } from './table.js';
 

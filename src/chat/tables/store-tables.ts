@@ -1,6 +1,5 @@
 import type { Rewind } from '../../model/rewind.js';
-import { defineRecord, kinds } from './record.js';
-import type { RecordOf } from './record.js';
+import { defineRecord, kinds, type RecordOf } from './record.js';
 import { keyIn } from './partitions.js';
 import { defineTable } from './table.js';
 

@@ -1,5 +1,4 @@
-import { maxLevel } from '../../model/content/file-kind.js';
-import type { FileKind } from '../../model/content/file-kind.js';
+import { maxLevel, type FileKind } from '../../model/content/file-kind.js';
 import { legacyFileKind } from '../../model/content/legacy.js';
 import { idOfMood, moods } from '../../model/content/moods.js';
 import type { FileInfo } from '../context/types.js';

@@ -1,9 +1,7 @@
-import { decodeKey, encodeKey, keyAfter, rangeOf } from '../../storage/kv/key-codec.js';
-import type { KeyPart } from '../../storage/kv/key-codec.js';
+import { decodeKey, encodeKey, keyAfter, rangeOf, type KeyPart } from '../../storage/kv/key-codec.js';
 import type { Entry, Key, KeyRange, Revision } from '../../storage/kv/store.js';
 import type { Caller, FeatureEvent } from '../context/types.js';
-import type { KeyLayout } from './partitions.js';
-import { partitions } from './partitions.js';
+import { partitions, type KeyLayout } from './partitions.js';
 import type { RecordType } from './record.js';
 
 /** Everything that the program knows about one kind of stored row (docs/development/features.md). */

@@ -1,6 +1,5 @@
 import { keyIn } from './partitions.js';
-import { defineRecord, kinds } from './record.js';
-import type { RecordOf } from './record.js';
+import { defineRecord, kinds, type RecordOf } from './record.js';
 import { defineTable } from './table.js';
 
 const { text, number, listOf } = kinds;

@@ -1,11 +1,9 @@
 import { isImported } from './imported-id.js';
 import { latestFirst } from './latest-first.js';
 import { keyIn } from './partitions.js';
-import { defineRecord, kinds } from './record.js';
-import type { RecordOf } from './record.js';
+import { defineRecord, kinds, type RecordOf } from './record.js';
 import type { MessageRecord } from './message-record.js';
-import { defineTable } from './table.js';
-import type { RowRange } from './table.js';
+import { defineTable, type RowRange } from './table.js';
 
 const { number, time, flag, listOf } = kinds;
 

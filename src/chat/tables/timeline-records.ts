@@ -4,13 +4,11 @@ import {
   deliveryMethods,
   deliveryResults,
   urgentEvents,
-} from '../../model/content/urgent-timeline.js';
-import type {
-  AlertEventKind,
-  AttemptLabel,
-  DeliveryMethod,
-  DeliveryResult,
-  UrgentEventKind,
+  type AlertEventKind,
+  type AttemptLabel,
+  type DeliveryMethod,
+  type DeliveryResult,
+  type UrgentEventKind,
 } from '../../model/content/urgent-timeline.js';
 import type { KeyPart } from '../../storage/kv/key-codec.js';
 import type { Time } from '../context/types.js';

@@ -3,12 +3,10 @@ import { urgentLimits } from '../../model/content/urgent.js';
 import { isPolicyStep } from './policy-tables.js';
 import type { Time } from '../context/types.js';
 import { keyIn } from './partitions.js';
-import { defineRecord, kinds, optionalSince } from './record.js';
-import type { RecordOf } from './record.js';
+import { defineRecord, kinds, optionalSince, type RecordOf } from './record.js';
 import { fieldsOf } from './stored-content.js';
 import { defineTable } from './table.js';
-import { timelineEntry } from './timeline-records.js';
-import type { TimelinePosition } from './timeline-records.js';
+import { timelineEntry, type TimelinePosition } from './timeline-records.js';
 
 const { text, number, time, flag, listOf, oneOf } = kinds;
 

@@ -1,5 +1,4 @@
-import { Job } from '../../platform/jobs/job.js';
-import type { JobOptions, JobResult } from '../../platform/jobs/job.js';
+import { Job, type JobOptions, type JobResult } from '../../platform/jobs/job.js';
 import type { ChatContext } from '../context/chat-context.js';
 
 type SingletonJobDependencies = {

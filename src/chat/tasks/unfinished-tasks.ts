@@ -8,8 +8,7 @@ import { readRow } from '../store-access/read-rows.js';
 import { tryTransact } from '../store-access/transaction.js';
 import type { TaskRecord } from '../tables/account-tables.js';
 import type { RowOf } from '../tables/table.js';
-import { WorkReconciler } from './work-reconciler.js';
-import type { WorkReconcilerOptions } from './work-reconciler.js';
+import { WorkReconciler, type WorkReconcilerOptions } from './work-reconciler.js';
 
 /** Errors that concern the whole store, so that other tasks would fail too. */
 const passingCodes: ReadonlySet<string> = new Set(['UNAVAILABLE', 'UNKNOWN_OUTCOME', 'CLOSED']);

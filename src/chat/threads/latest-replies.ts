@@ -1,8 +1,7 @@
 import { maxLatestReplies } from '../../model/limits.js';
 import type { Message } from '../context/types.js';
 import type { Accesses } from '../membership/access.js';
-import { readMessages } from '../message-log/message-log.js';
-import type { StoredMessage } from '../message-log/message-log.js';
+import { readMessages, type StoredMessage } from '../message-log/message-log.js';
 import { toMessage } from '../message-log/to-message.js';
 import { maxPageSize } from '../pagination/pagination.js';
 import { isReadable } from '../tables/readable-ranges.js';

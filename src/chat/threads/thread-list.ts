@@ -9,8 +9,7 @@ import { closedBetween, isReadable } from '../tables/readable-ranges.js';
 import { tables } from '../tables/tables.js';
 import { latestReplies } from './latest-replies.js';
 import type { OwnThread, ThreadReader } from './thread-reader.js';
-import { forGroups } from './thread-readers.js';
-import type { ThreadReaders } from './thread-readers.js';
+import { forGroups, type ThreadReaders } from './thread-readers.js';
 import { allThreads, followedThreads, withUnread } from './thread-scans.js';
 import type { ListThreadsRequest } from './threads.js';
 

@@ -1,24 +1,25 @@
 import { maxUnreadCount } from '../../model/limits.js';
 import type { Thread } from '../../model/threads.js';
 import type { Store } from '../../storage/kv/store.js';
-import { IgnoredSenders } from '../blocking/ignored-senders.js';
-import type { Blocked } from '../blocking/ignored-senders.js';
-import { accountIdOf } from '../membership/access.js';
-import type { Access } from '../membership/access.js';
+import { IgnoredSenders, type Blocked } from '../blocking/ignored-senders.js';
+import { accountIdOf, type Access } from '../membership/access.js';
 import type { EntryRow } from '../membership/conversation-entries.js';
 import { isBlocking } from '../membership/direct-heads.js';
 import type { GroupPeople } from '../membership/group-people.js';
-import { directMembers } from '../message-log/member-lookup.js';
-import type { MemberLookup } from '../message-log/member-lookup.js';
-import { repliesAmong, firstReplies, lastReplies } from '../message-log/reply-rows.js';
-import type { Reply, ReplySpan } from '../message-log/reply-rows.js';
+import { directMembers, type MemberLookup } from '../message-log/member-lookup.js';
+import {
+  repliesAmong,
+  firstReplies,
+  lastReplies,
+  type Reply,
+  type ReplySpan,
+} from '../message-log/reply-rows.js';
 import { decodePositions, positionQueries } from '../message-log/thread-positions.js';
 import { read, readRowPages, readRows } from '../store-access/read-rows.js';
 import { closedBetween, intersection, isReadable } from '../tables/readable-ranges.js';
 import type { RowOf } from '../tables/table.js';
 import { tables } from '../tables/tables.js';
-import { noReplies, tailLength } from '../tables/thread-tables.js';
-import type { ThreadRecord } from '../tables/thread-tables.js';
+import { noReplies, tailLength, type ThreadRecord } from '../tables/thread-tables.js';
 
 /** A group or direct conversation as one of its members sees it. `revision`: of the entry. */
 export type ThreadScope = {

@@ -1,21 +1,17 @@
 import { reaches } from '../context/reach.js';
 import type { Store } from '../../storage/kv/store.js';
-import { decodeBlocked, readBlocked } from '../blocking/ignored-senders.js';
-import type { Blocked } from '../blocking/ignored-senders.js';
+import { decodeBlocked, readBlocked, type Blocked } from '../blocking/ignored-senders.js';
 import { checkConversationId } from '../context/ids.js';
 import type { Caller } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
-import { decodeDirectAccess } from '../membership/access.js';
-import type { Accesses, AccessOptions } from '../membership/access.js';
+import { decodeDirectAccess, type Accesses, type AccessOptions } from '../membership/access.js';
 import { entryAt } from '../membership/conversation-entries.js';
 import { noGroupEntry } from '../membership/group-entries.js';
 import type { GroupPeople } from '../membership/group-people.js';
-import { readOwnDirects } from '../membership/own-directs.js';
-import type { OwnDirect } from '../membership/own-directs.js';
+import { readOwnDirects, type OwnDirect } from '../membership/own-directs.js';
 import { readOwnGroups } from '../membership/own-groups.js';
 import { tables } from '../tables/tables.js';
-import { ThreadReader } from './thread-reader.js';
-import type { ThreadScope } from './thread-reader.js';
+import { ThreadReader, type ThreadScope } from './thread-reader.js';
 
 /** Number of groups whose threads are read at the same time. */
 const together = 50;

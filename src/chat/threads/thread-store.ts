@@ -6,8 +6,7 @@ import { checkConversationId, checkGroupId, isGroupId } from '../context/ids.js'
 import type { Caller, Message, Page } from '../context/types.js';
 import { afterCommit } from '../errors/after-commit.js';
 import { ChatError } from '../errors/chat-error.js';
-import { previewFor } from '../membership/access.js';
-import type { Accesses, AccessOptions } from '../membership/access.js';
+import { previewFor, type Accesses, type AccessOptions } from '../membership/access.js';
 import { entryAt } from '../membership/conversation-entries.js';
 import { readMessage } from '../message-log/message-log.js';
 import { firstReplies, lastReplies } from '../message-log/reply-rows.js';

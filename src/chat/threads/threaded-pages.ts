@@ -5,19 +5,24 @@ import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
 import type { Caller, Message } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
 import { unlessUnreadable } from '../errors/unreadable-pack.js';
-import type { Accesses, AccessOptions } from '../membership/access.js';
-import { accessIn } from '../membership/access.js';
+import { accessIn, type Accesses, type AccessOptions } from '../membership/access.js';
 import { annotationQueries, decodeAnnotations } from '../message-log/annotations.js';
-import { readMessages } from '../message-log/message-log.js';
-import type { Stretch } from '../message-log/message-log.js';
+import { readMessages, type Stretch } from '../message-log/message-log.js';
 import { decodePositions, positionRanges } from '../message-log/thread-positions.js';
 import type { MessageViews } from '../message-views/message-views.js';
 import { PageBuilder } from '../pagination/page-builder.js';
 import { read } from '../store-access/read-rows.js';
 import { isReadable, readableFrom, readableUpTo } from '../tables/readable-ranges.js';
 import { tables } from '../tables/tables.js';
-import { blockOf, firstOf, isAside, isAsideAt, noSenders, senderBlock } from '../tables/sender-blocks.js';
-import type { Senders } from '../tables/sender-blocks.js';
+import {
+  blockOf,
+  firstOf,
+  isAside,
+  isAsideAt,
+  noSenders,
+  senderBlock,
+  type Senders,
+} from '../tables/sender-blocks.js';
 import type { OwnThread, ThreadReader } from './thread-reader.js';
 import type { ThreadReaders } from './thread-readers.js';
 

@@ -4,8 +4,7 @@ import type { OwnDirect } from '../membership/own-directs.js';
 import { countedAfter } from '../membership/unread-marks.js';
 import { readMessage } from '../message-log/message-log.js';
 import { readRow, readRowPages } from '../store-access/read-rows.js';
-import type { EntryRecord } from '../tables/tables.js';
-import { tables } from '../tables/tables.js';
+import { tables, type EntryRecord } from '../tables/tables.js';
 
 /**
  * The fields of an entry for a read cursor at `seq`. Undefined if there is no such message. Deletions after

@@ -1,8 +1,7 @@
 import { maxUnreadCount } from '../../model/limits.js';
 import { limits } from '../../storage/kv/limits.js';
 import type { Store } from '../../storage/kv/store.js';
-import { IgnoredSenders } from '../blocking/ignored-senders.js';
-import type { Blocked } from '../blocking/ignored-senders.js';
+import { IgnoredSenders, type Blocked } from '../blocking/ignored-senders.js';
 import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
 import { unlessUnreadable } from '../errors/unreadable-pack.js';
 import type { GroupPeople } from '../membership/group-people.js';
@@ -11,8 +10,15 @@ import { countedAfter } from '../membership/unread-marks.js';
 import { mentionsMember } from '../message-log/mention-rows.js';
 import { read } from '../store-access/read-rows.js';
 import { tables } from '../tables/tables.js';
-import { blockOf, firstOf, isAsideAt, noSenders, senderAt, senderBlock } from '../tables/sender-blocks.js';
-import type { Senders } from '../tables/sender-blocks.js';
+import {
+  blockOf,
+  firstOf,
+  isAsideAt,
+  noSenders,
+  senderAt,
+  senderBlock,
+  type Senders,
+} from '../tables/sender-blocks.js';
 import type { RowOf } from '../tables/table.js';
 
 /** Number of rows of senders in the first read. Each further read has eight times as many. */

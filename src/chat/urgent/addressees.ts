@@ -1,6 +1,5 @@
 import { isBot } from '../../model/bots.js';
-import { urgentLimits } from '../../model/content/urgent.js';
-import type { UrgentInput } from '../../model/content/urgent.js';
+import { urgentLimits, type UrgentInput } from '../../model/content/urgent.js';
 import { maxNameLength, namePattern } from '../../model/limits.js';
 import { aliasesOfAll } from '../../model/markup/mentions.js';
 import type { Append } from '../commits/messages/message-operations.js';
@@ -10,17 +9,13 @@ import { ChatError } from '../errors/chat-error.js';
 import type { GroupAccess } from '../membership/access.js';
 import { mayMentionAll } from '../membership/group-permissions.js';
 import { memberPages } from '../membership/member-pages.js';
-import { readTeams } from '../people/team-lookup.js';
-import type { FoundTeam } from '../people/team-lookup.js';
+import { readTeams, type FoundTeam } from '../people/team-lookup.js';
 import { foldUsername } from '../people/username.js';
 import type { MemberRecord } from '../tables/group-tables.js';
-import { hasNames } from '../tables/policy-tables.js';
-import type { PolicyStep } from '../tables/policy-tables.js';
+import { hasNames, type PolicyStep } from '../tables/policy-tables.js';
 import { activePeople, membersNamed, membersNumbered } from './recipients.js';
-import { findStandIns } from './stand-ins.js';
-import type { StandIn } from './stand-ins.js';
-import { readStepTeams } from './step-teams.js';
-import type { StepTeam } from './step-teams.js';
+import { findStandIns, type StandIn } from './stand-ins.js';
+import { readStepTeams, type StepTeam } from './step-teams.js';
 
 export type Addressed = {
   /** Numbers of members. */

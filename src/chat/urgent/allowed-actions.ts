@@ -1,14 +1,12 @@
 import { isBot } from '../../model/bots.js';
-import { isUnresolved, urgentActions } from '../../model/content/urgent-actions.js';
-import type { UrgentAction } from '../../model/content/urgent-actions.js';
+import { isUnresolved, urgentActions, type UrgentAction } from '../../model/content/urgent-actions.js';
 import type { Urgent } from '../../model/content/urgent.js';
 import type { ChatContext } from '../context/chat-context.js';
 import type { Access } from '../membership/access.js';
 import { resolvePolicy } from '../membership/read-policy.js';
 import { read } from '../store-access/read-rows.js';
 import { tables } from '../tables/tables.js';
-import { waitingIn } from '../tables/urgent-tables.js';
-import type { EscalationRecord } from '../tables/urgent-tables.js';
+import { waitingIn, type EscalationRecord } from '../tables/urgent-tables.js';
 import { membersNumbered } from './recipients.js';
 
 /** One message as its reader sees it. `sender`: an account's id. `isRecipient` only matters in the mode 'each'. */

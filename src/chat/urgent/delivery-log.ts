@@ -1,10 +1,13 @@
-import { isContactKind } from '../../model/content/urgent-timeline.js';
-import type { AttemptLabel, DeliveryMethod, DeliveryResult } from '../../model/content/urgent-timeline.js';
+import {
+  isContactKind,
+  type AttemptLabel,
+  type DeliveryMethod,
+  type DeliveryResult,
+} from '../../model/content/urgent-timeline.js';
 import type { KeyPart } from '../../storage/kv/key-codec.js';
 import type { Store } from '../../storage/kv/store.js';
 import type { Time } from '../context/types.js';
-import { timelinePosition } from '../tables/timeline-records.js';
-import type { TimelinePosition, TimelineRecord } from '../tables/timeline-records.js';
+import { timelinePosition, type TimelinePosition, type TimelineRecord } from '../tables/timeline-records.js';
 import { optimistically } from '../store-access/optimistic.js';
 import { readRow, readRows } from '../store-access/read-rows.js';
 import { tryTransact } from '../store-access/transaction.js';

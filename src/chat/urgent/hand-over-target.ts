@@ -7,8 +7,7 @@ import { readTeams } from '../people/team-lookup.js';
 import { foldUsername } from '../people/username.js';
 import { isReadable } from '../tables/readable-ranges.js';
 import { membersNamed } from './recipients.js';
-import { findStandIns } from './stand-ins.js';
-import type { StandIns } from './stand-ins.js';
+import { findStandIns, type StandIns } from './stand-ins.js';
 
 type Target = { readonly people: readonly number[]; readonly team?: string; readonly hasOutsider?: true };
 

@@ -1,8 +1,7 @@
 import type { Rewind } from '../../model/rewind.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { confirmedTime } from '../context/confirmed-time.js';
-import { dueTimeOf } from '../tables/urgent-tables.js';
-import type { EscalationRecord } from '../tables/urgent-tables.js';
+import { dueTimeOf, type EscalationRecord } from '../tables/urgent-tables.js';
 
 const maxGap = 3_600_000;
 

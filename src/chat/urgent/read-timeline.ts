@@ -11,8 +11,7 @@ import { isReadable } from '../tables/readable-ranges.js';
 import type { RowOf } from '../tables/table.js';
 import type { MessageRecord } from '../tables/message-record.js';
 import { tables } from '../tables/tables.js';
-import { timelinePosition } from '../tables/timeline-records.js';
-import type { TimelineRecord } from '../tables/timeline-records.js';
+import { timelinePosition, type TimelineRecord } from '../tables/timeline-records.js';
 
 type Dependencies = { readonly accesses: Accesses; readonly blockCache: BlockCache };
 type Shown = { readonly row: TimelineRecord; readonly entry: TimelineEntry };

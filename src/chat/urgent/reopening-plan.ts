@@ -12,8 +12,7 @@ import type { RowOf } from '../tables/table.js';
 import { tables } from '../tables/tables.js';
 import type { UrgentTarget } from '../../model/content/urgent.js';
 import { membersNamed } from './recipients.js';
-import { readStepTeams, teamNamesIn } from './step-teams.js';
-import type { StepNames, StepTeam } from './step-teams.js';
+import { readStepTeams, teamNamesIn, type StepNames, type StepTeam } from './step-teams.js';
 
 /** `sender`: a number in the conversation. */
 type Subject = UrgentTarget & { readonly sender: number; readonly stepsBegun: number };

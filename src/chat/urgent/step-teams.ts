@@ -1,8 +1,7 @@
 import type { Store } from '../../storage/kv/store.js';
 import type { Time } from '../context/types.js';
 import { readAvailable } from '../people/schedule-lookup.js';
-import { readNextInRotation, readTeams, readWholeTeams } from '../people/team-lookup.js';
-import type { FoundTeam } from '../people/team-lookup.js';
+import { readNextInRotation, readTeams, readWholeTeams, type FoundTeam } from '../people/team-lookup.js';
 import type { PolicyStep } from '../tables/policy-tables.js';
 
 /** People whom a step names without their numbers in the channel. */

@@ -1,8 +1,12 @@
 import { createHash } from 'node:crypto';
 import { isBot } from '../../model/bots.js';
 import type { UrgentTimelinePage } from '../../model/content/urgent-timeline.js';
-import { urgentLimits } from '../../model/content/urgent.js';
-import type { UrgentDetails, UrgentRecipient, UrgentTarget } from '../../model/content/urgent.js';
+import {
+  urgentLimits,
+  type UrgentDetails,
+  type UrgentRecipient,
+  type UrgentTarget,
+} from '../../model/content/urgent.js';
 import { clientIdPattern } from '../../model/limits.js';
 import type { BlockCache } from '../blocking/block-cache.js';
 import type { IgnoredReactions } from '../blocking/ignored-reactions.js';

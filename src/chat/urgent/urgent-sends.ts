@@ -1,7 +1,11 @@
 import { isBot } from '../../model/bots.js';
 import { isEncryptedDirect } from '../../model/content/encryption.js';
-import { defaultPolicy, urgentLimits } from '../../model/content/urgent.js';
-import type { UrgentInput, UrgentPreview } from '../../model/content/urgent.js';
+import {
+  defaultPolicy,
+  urgentLimits,
+  type UrgentInput,
+  type UrgentPreview,
+} from '../../model/content/urgent.js';
 import type { Append, NewEscalation } from '../commits/messages/message-operations.js';
 import { roundsOf } from '../commits/messages/rounds.js';
 import type { ChatContext } from '../context/chat-context.js';
@@ -17,8 +21,7 @@ import type { Usernames } from '../people/usernames.js';
 import { readRow } from '../store-access/read-rows.js';
 import type { PolicyRecord } from '../tables/policy-tables.js';
 import { tables } from '../tables/tables.js';
-import { Addressees } from './addressees.js';
-import type { Addressed } from './addressees.js';
+import { Addressees, type Addressed } from './addressees.js';
 import { writePointer } from './escalation-pointers.js';
 import { membersNamed, membersNumbered } from './recipients.js';
 import type { StandIn, StandIns } from './stand-ins.js';

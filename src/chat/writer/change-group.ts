@@ -1,5 +1,4 @@
-import { Overtaken } from '../commits/groups/group-change.js';
-import type { Change } from '../commits/groups/group-change.js';
+import { Overtaken, type Change } from '../commits/groups/group-change.js';
 import type { Attempt } from './conversation-executor.js';
 import type { GroupWriter } from './conversation-writer.js';
 

@@ -12,15 +12,12 @@ import { ChatError } from '../errors/chat-error.js';
 import { withAnnotation } from '../message-log/annotations.js';
 import type { Writer } from '../people/usernames.js';
 import type { CachedLog } from './cached-log.js';
-import { CommitQueue } from './commit-queue.js';
-import type { Queued } from './commit-queue.js';
-import { NotApplied, outcomeOf } from './forwarding/fence.js';
-import type { Fence } from './forwarding/fence.js';
+import { CommitQueue, type Queued } from './commit-queue.js';
+import { NotApplied, outcomeOf, type Fence } from './forwarding/fence.js';
 import type { EditOperation, Operation, SendOperation } from './forwarding/operation.js';
 import type { ForwardedOperation, ForwardedOutcome, Outcome } from './forwarding/remote-writer.js';
 import type { WriterCoordinator } from './forwarding/writer-coordinator.js';
-import { MessageAppender } from './message-appender.js';
-import type { AppendOptions } from './message-appender.js';
+import { MessageAppender, type AppendOptions } from './message-appender.js';
 import type { SendOrder } from './send-order.js';
 import type { WriterUsage } from './writer-usage.js';
 

@@ -1,6 +1,5 @@
 import { LRUCache } from 'lru-cache';
-import { DirectLog } from '../commits/direct/direct-log.js';
-import type { DirectOperation, DirectState } from '../commits/direct/direct-log.js';
+import { DirectLog, type DirectOperation, type DirectState } from '../commits/direct/direct-log.js';
 import type { GroupOperation } from '../commits/groups/group-commit-builder.js';
 import { GroupLog } from '../commits/groups/group-log.js';
 import { changeFor } from '../commits/groups/group-requests.js';
@@ -13,8 +12,7 @@ import type { GroupPeople } from '../membership/group-people.js';
 import { ReplicaReader } from '../store-access/replica-reader.js';
 import { changeGroup } from './change-group.js';
 import type { WriterDependencies } from './conversation-executor.js';
-import { ConversationWriter } from './conversation-writer.js';
-import type { GroupWriter } from './conversation-writer.js';
+import { ConversationWriter, type GroupWriter } from './conversation-writer.js';
 import { WriterCoordinator } from './forwarding/writer-coordinator.js';
 import { SendOrder } from './send-order.js';
 

@@ -1,5 +1,4 @@
-import { changesUrgent } from '../commits/messages/message-operations.js';
-import type { Append } from '../commits/messages/message-operations.js';
+import { changesUrgent, type Append } from '../commits/messages/message-operations.js';
 import { urgentReasons } from '../errors/urgent-reasons.js';
 
 type Operation = { readonly type: string } & Partial<Pick<Append, 'escalation' | 'unavailable'>>;

@@ -4,8 +4,7 @@ import type { CachedLog } from './cached-log.js';
 import { queueFull, queueLimit } from './commit-queue.js';
 import type { Operation } from './forwarding/operation.js';
 import type { RemoteWriter } from './forwarding/remote-writer.js';
-import { SenderQueue, localPath } from './forwarding/sender-queue.js';
-import type { Path } from './forwarding/sender-queue.js';
+import { SenderQueue, localPath, type Path } from './forwarding/sender-queue.js';
 import type { WriterCoordinator } from './forwarding/writer-coordinator.js';
 
 /** How often an operation is forwarded before this node commits it. */

@@ -1,9 +1,6 @@
-import { changesUrgent } from '../commits/messages/message-operations.js';
-import { firstAnnotation } from '../commits/messages/message-commit-builder.js';
-import type { MessageCommitBuilder } from '../commits/messages/message-commit-builder.js';
-import type { LogOperation } from '../commits/messages/message-operations.js';
-import { nothingReferenced } from '../commits/messages/referenced-messages.js';
-import type { ReferencedMessages } from '../commits/messages/referenced-messages.js';
+import { changesUrgent, type LogOperation } from '../commits/messages/message-operations.js';
+import { firstAnnotation, type MessageCommitBuilder } from '../commits/messages/message-commit-builder.js';
+import { nothingReferenced, type ReferencedMessages } from '../commits/messages/referenced-messages.js';
 import type { StoredMessage } from '../message-log/message-log.js';
 import type { AnnotationRecord } from '../tables/change-tables.js';
 import type { MessageRecord } from '../tables/message-record.js';

@@ -1,5 +1,4 @@
-import { Option } from 'commander';
-import type { Command } from 'commander';
+import { Option, type Command } from 'commander';
 import type { Part } from './pages.js';
 import { countFrom1 } from './whole-number.js';
 

@@ -1,6 +1,11 @@
 import { ambiguityError } from '../../client/input/typed-duration.js';
-import { periodOf, typedMoment } from '../../client/input/typed-time.js';
-import type { LocalClock, TypedMoment, TypedPeriod } from '../../client/input/typed-time.js';
+import {
+  periodOf,
+  typedMoment,
+  type LocalClock,
+  type TypedMoment,
+  type TypedPeriod,
+} from '../../client/input/typed-time.js';
 import type { Time } from '../../client/types.js';
 import { zonedText } from '../../platform/time/zoned-text.js';
 import { CliError, exitStatus } from '../errors/cli-error.js';

@@ -1,7 +1,6 @@
 import { InvalidArgumentError } from 'commander';
 import { ambiguityError } from '../../client/input/typed-duration.js';
-import { typedBound } from '../../client/transcript/period.js';
-import type { Period } from '../../client/transcript/period.js';
+import { typedBound, type Period } from '../../client/transcript/period.js';
 
 /** The parser of `--since` or `--until`. It throws InvalidArgumentError. */
 export function bound(which: keyof Period): (text: string) => number {

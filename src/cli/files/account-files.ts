@@ -9,8 +9,7 @@ import type { FileInfo } from '../../client/types.js';
 import { amount } from '../../platform/text/amount.js';
 import { CliError, exitStatus } from '../errors/cli-error.js';
 import type { CliSession } from '../session/session.js';
-import { untilInterrupted } from './download.js';
-import type { MessageName } from './download.js';
+import { untilInterrupted, type MessageName } from './download.js';
 
 type Found = Pick<FileInfo, 'id' | 'name' | 'size'> & { readonly message: MessageName };
 type Line = {

@@ -10,10 +10,8 @@ import { TransferError } from '../../data/store-io/transfer-error.js';
 import { withPeriod } from '../../platform/text/with-period.js';
 import type { EarlierBackup } from '../../operations/backup/restore-data.js';
 import { CliError, exitStatus } from '../errors/cli-error.js';
-import { openBackupFile, readIdentities, requireKey } from './backup-file.js';
-import type { BackupFileOptions } from './backup-file.js';
-import { findRepository } from './backup-location.js';
-import type { LocationOptions } from './backup-location.js';
+import { openBackupFile, readIdentities, requireKey, type BackupFileOptions } from './backup-file.js';
+import { findRepository, type LocationOptions } from './backup-location.js';
 
 export type SourceOptions = LocationOptions & {
   readonly identity?: readonly string[];

@@ -1,8 +1,7 @@
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { PassThrough } from 'node:stream';
-import { checkBackup } from '../../data/backup/read-backup.js';
-import type { CheckedBackup } from '../../data/backup/read-backup.js';
+import { checkBackup, type CheckedBackup } from '../../data/backup/read-backup.js';
 import { encryptStream } from '../../data/repository/age-file.js';
 import { CliError, exitStatus } from '../errors/cli-error.js';
 import { readFile } from './data-file-task.js';

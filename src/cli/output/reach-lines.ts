@@ -1,11 +1,11 @@
 import { printable } from '../../client/display-text/printable.js';
-import { reachLists } from '../../client/rpc/urgent-client.js';
-import type {
-  EscalationStep,
-  HookState,
-  PolicyReach,
-  ReachList,
-  StepReach,
+import {
+  reachLists,
+  type EscalationStep,
+  type HookState,
+  type PolicyReach,
+  type ReachList,
+  type StepReach,
 } from '../../client/rpc/urgent-client.js';
 
 const labels: Readonly<Record<ReachList, string>> = {

@@ -7,8 +7,7 @@ import { AdminClient } from '../../client/rpc/admin-client.js';
 import { programName } from '../../platform/text/program-name.js';
 import { serverWords } from '../../platform/text/server-words.js';
 import { CliError, exitStatus } from '../errors/cli-error.js';
-import { act, examples } from './command.js';
-import type { Action } from './command.js';
+import { act, examples, type Action } from './command.js';
 import type { CliSession } from './session.js';
 
 /** Which server on this machine is meant. */

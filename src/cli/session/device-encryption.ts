@@ -1,6 +1,5 @@
 import { Code } from '@connectrpc/connect';
-import { useKeyFolder } from '../../client-node/node-encryption.js';
-import type { NodeEncryptionOptions } from '../../client-node/node-encryption.js';
+import { useKeyFolder, type NodeEncryptionOptions } from '../../client-node/node-encryption.js';
 import { accountPath } from '../../client-node/state-folder.js';
 import type { ChatClient } from '../../client/chat-client.js';
 import { ClientError } from '../../client/client-error.js';

@@ -1,11 +1,9 @@
 import type { DescService } from '@bufbuild/protobuf';
-import { ConnectError, createClient } from '@connectrpc/connect';
-import type { Client, Transport } from '@connectrpc/connect';
+import { ConnectError, createClient, type Client, type Transport } from '@connectrpc/connect';
 import { ClientError } from '../../client/client-error.js';
 import type { GlobalOptions } from '../arguments/global-options.js';
 import { CliError, exitStatus } from '../errors/cli-error.js';
-import { openSocket } from './admin-session.js';
-import type { ServerOptions } from './admin-session.js';
+import { openSocket, type ServerOptions } from './admin-session.js';
 
 /** Uses the operator's socket on this machine. `refusal`: the error message if --as or --server is set. */
 export async function withOperatorSocket<Result>(

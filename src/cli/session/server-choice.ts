@@ -1,15 +1,18 @@
 import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import { chooseSecurity, parseServer, plainText } from '../../client-node/connection-security.js';
-import type { ConnectionSecurity, NamedServer } from '../../client-node/connection-security.js';
+import {
+  chooseSecurity,
+  parseServer,
+  plainText,
+  type ConnectionSecurity,
+  type NamedServer,
+} from '../../client-node/connection-security.js';
 import { GrpcTransports } from '../../client-node/grpc-transports.js';
 import type { KnownServers } from '../../client-node/servers-file.js';
-import { ChatClient } from '../../client/chat-client.js';
-import type { ChatClientOptions } from '../../client/chat-client.js';
+import { ChatClient, type ChatClientOptions } from '../../client/chat-client.js';
 import { errorMessage } from '../../platform/text/error-message.js';
 import { whyUnreadable } from '../../platform/text/why-unreadable.js';
-import { variable } from '../arguments/global-options.js';
-import type { Environment, GlobalOptions } from '../arguments/global-options.js';
+import { variable, type Environment, type GlobalOptions } from '../arguments/global-options.js';
 import { CliError, exitStatus } from '../errors/cli-error.js';
 import { findServersOf, linkOrigin } from '../../client-node/link-servers.js';
 

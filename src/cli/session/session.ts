@@ -12,16 +12,20 @@ import { configFolder, stateFolder } from '../../client-node/state-folder.js';
 import { StreamFile } from '../../client-node/stream-file.js';
 import { systemClock } from '../../client/async/clock.js';
 import { systemRandom } from '../../client/async/random.js';
-import { isStep } from '../../client/chat-client.js';
-import type { ChatClient, DeviceInfo, Login, LoginAttempt, LoginStep } from '../../client/chat-client.js';
+import {
+  isStep,
+  type ChatClient,
+  type DeviceInfo,
+  type Login,
+  type LoginAttempt,
+  type LoginStep,
+} from '../../client/chat-client.js';
 import { printable } from '../../client/display-text/printable.js';
 import type { FileClient } from '../../client/files/file-client.js';
-import { grpcFiles } from '../../client/files/grpc-file-transfer.js';
-import type { ReadableContent } from '../../client/files/grpc-file-transfer.js';
+import { grpcFiles, type ReadableContent } from '../../client/files/grpc-file-transfer.js';
 import { resetLinkOf, resetPassword } from '../../client/login/anonymous-requests.js';
 import { SignInClient } from '../../client/login/sign-in-client.js';
-import { NameTaken, findWay, logInWithSso } from '../../client/login/sso-login.js';
-import type { ShownCode } from '../../client/login/sso-login.js';
+import { NameTaken, findWay, logInWithSso, type ShownCode } from '../../client/login/sso-login.js';
 import { Outbox } from '../../client/outbox.js';
 import { ClientSender } from '../../client/outbox/client-sender.js';
 import { PersistedFiles } from '../../client/outbox/outbox-files.js';
@@ -34,8 +38,7 @@ import { errorMessage } from '../../platform/text/error-message.js';
 import { nearest } from '../../platform/text/nearest.js';
 import { programName } from '../../platform/text/program-name.js';
 import type { Logins } from '../../terminal/login/logins.js';
-import { variable } from '../arguments/global-options.js';
-import type { Environment, GlobalOptions } from '../arguments/global-options.js';
+import { variable, type Environment, type GlobalOptions } from '../arguments/global-options.js';
 import { CliError, exitStatus } from '../errors/cli-error.js';
 import { asCliError } from '../errors/report-error.js';
 import { Output } from '../output/output.js';

@@ -1,6 +1,11 @@
 import type { Clock } from '../async/clock.js';
-import { cacheKey, overviewName } from './cached-chat.js';
-import type { CachedChat, CacheStore, CachedTimeline } from './cached-chat.js';
+import {
+  cacheKey,
+  overviewName,
+  type CachedChat,
+  type CacheStore,
+  type CachedTimeline,
+} from './cached-chat.js';
 
 /** Milliseconds for which changes are gathered. */
 const pause = 1_000;

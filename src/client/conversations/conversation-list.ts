@@ -1,7 +1,6 @@
 import type { Folder } from '../../model/folder.js';
 import { isInConversation, threadCountsOf } from '../../model/threads.js';
-import { hasLostUrgency } from '../outbox/outbox-entry.js';
-import type { OutboxEntry } from '../outbox/outbox-entry.js';
+import { hasLostUrgency, type OutboxEntry } from '../outbox/outbox-entry.js';
 import { isWith } from '../rules/conversation-names.js';
 import {
   combined,

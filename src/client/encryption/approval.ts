@@ -9,8 +9,9 @@ import {
   ToDeviceRequest,
   VerificationMethod,
   VerificationRequestPhase,
+  type ProcessedToDeviceEvent,
+  type VerificationRequest,
 } from '@matrix-org/matrix-sdk-crypto-wasm';
-import type { ProcessedToDeviceEvent, VerificationRequest } from '@matrix-org/matrix-sdk-crypto-wasm';
 import { EncryptionService } from '../../api/holdfast/v1/encryption_pb.js';
 import type { RequestOptions } from '../transport/failover.js';
 import { hasReason } from '../client-error.js';

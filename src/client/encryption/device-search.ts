@@ -6,10 +6,9 @@ import {
   MessageService,
   SearchMessagesRequestSchema,
   SearchMessagesResponseSchema,
+  type SearchMessagesResponse,
 } from '../../api/holdfast/v1/message_pb.js';
-import type { SearchMessagesResponse } from '../../api/holdfast/v1/message_pb.js';
-import { parseSearch } from '../../model/search-query.js';
-import type { SearchNode } from '../../model/search-query.js';
+import { parseSearch, type SearchNode } from '../../model/search-query.js';
 import { withLiteralDashes } from '../../model/search/literal-terms.js';
 import { MessageMatcher, hasInvalidOr, rankedCount } from '../../model/search/message-matcher.js';
 import { encodePlain } from '../../wire/encode-plain.js';

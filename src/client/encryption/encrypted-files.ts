@@ -12,8 +12,7 @@ import type { FileInfo } from '../types.js';
 import type { Device } from './device.js';
 import { encryptionError } from './errors.js';
 import type { MessageReader } from './message-reader.js';
-import { fileInfoOf } from './payload.js';
-import type { EncryptedFile, FilePart } from './payload.js';
+import { fileInfoOf, type EncryptedFile, type FilePart } from './payload.js';
 
 /** A file that is uploaded, and waits for its message. */
 type Upload = {

@@ -1,5 +1,4 @@
-import { EncryptionService } from '../../api/holdfast/v1/encryption_pb.js';
-import type { GetEncryptionResponse } from '../../api/holdfast/v1/encryption_pb.js';
+import { EncryptionService, type GetEncryptionResponse } from '../../api/holdfast/v1/encryption_pb.js';
 import { decodeTime } from '../codec/decode-time.js';
 import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
 import type { Time } from '../types.js';

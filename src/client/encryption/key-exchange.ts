@@ -1,10 +1,12 @@
 // The library learns people's keys only from here. It never sees an identity that differs from the pinned one, so it
 // neither shares a key with that identity's devices nor credits messages to it.
-import { DeviceLists, OtherUserIdentity, RequestType } from '@matrix-org/matrix-sdk-crypto-wasm';
-import type {
-  KeysUploadRequest,
-  OlmMachine,
-  ProcessedToDeviceEvent,
+import {
+  DeviceLists,
+  OtherUserIdentity,
+  RequestType,
+  type KeysUploadRequest,
+  type OlmMachine,
+  type ProcessedToDeviceEvent,
 } from '@matrix-org/matrix-sdk-crypto-wasm';
 import { EncryptionService } from '../../api/holdfast/v1/encryption_pb.js';
 import type * as api from '../../api/holdfast/v1/encryption_pb.js';

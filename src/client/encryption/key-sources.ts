@@ -7,22 +7,20 @@ import {
   DeviceId,
   TrustRequirement,
   UTDToDeviceEvent,
+  type DecryptedRoomEvent,
+  type ProcessedToDeviceEvent,
 } from '@matrix-org/matrix-sdk-crypto-wasm';
-import type { DecryptedRoomEvent, ProcessedToDeviceEvent } from '@matrix-org/matrix-sdk-crypto-wasm';
 import { base64nopad } from '@scure/base';
 import { EncryptionService } from '../../api/holdfast/v1/encryption_pb.js';
 import type * as api from '../../api/holdfast/v1/encryption_pb.js';
 import { historyInbox, isEncrypted } from '../../model/content/encryption.js';
 import { Listeners } from '../async/listeners.js';
 import { ClientError, hasReason } from '../client-error.js';
-import { newMachine } from './device.js';
-import type { Device } from './device.js';
+import { newMachine, type Device } from './device.js';
 import type { KnownPeople } from './known-people.js';
 import { idIn, parseForeign, parseObject, roomName, roomOf, userName } from './matrix-names.js';
-import { dehydrationKeyOf, newDehydratedDevice } from './own-identity.js';
-import type { OwnIdentity, OwnState } from './own-identity.js';
-import { dehydrationKeysIn } from './secrets.js';
-import type { Secrets } from './secrets.js';
+import { dehydrationKeyOf, newDehydratedDevice, type OwnIdentity, type OwnState } from './own-identity.js';
+import { dehydrationKeysIn, type Secrets } from './secrets.js';
 
 type BackupBody = {
   readonly rooms: Record<

@@ -3,13 +3,20 @@ import type * as api from '../../api/holdfast/v1/encryption_pb.js';
 import type { Device } from './device.js';
 import { encryptionError, identityChanged, nameChanged } from './errors.js';
 import { KeyExchange } from './key-exchange.js';
-import { judged, pinning, shownKeys, shownName, withSeen } from './known-person.js';
-import type { KnownPeopleRecord, KnownPerson, PublicKeys } from './known-person.js';
+import {
+  judged,
+  pinning,
+  shownKeys,
+  shownName,
+  withSeen,
+  type KnownPeopleRecord,
+  type KnownPerson,
+  type PublicKeys,
+} from './known-person.js';
 import { parseForeign } from './matrix-names.js';
 import { SharedTrust } from './shared-trust.js';
 import type { SignedKey } from './signatures.js';
-import { accepting, believedKeys, believing, displacedIds, merged, named } from './trust.js';
-import type { Trust } from './trust.js';
+import { accepting, believedKeys, believing, displacedIds, merged, named, type Trust } from './trust.js';
 
 const rpc = EncryptionService.method;
 

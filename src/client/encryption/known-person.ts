@@ -3,8 +3,7 @@ import { serverClock } from '../transport/server-clock.js';
 import { encryptionError, identityChanged } from './errors.js';
 import type { Secrets } from './secrets.js';
 import { verifiedKeyIn } from './signatures.js';
-import { believedKeys, believing, merged, retiredKeys } from './trust.js';
-import type { PersonTrust, Trust } from './trust.js';
+import { believedKeys, believing, merged, retiredKeys, type PersonTrust, type Trust } from './trust.js';
 
 /** A person's public keys, as a server has shown them. */
 export type PublicKeys = Pick<api.PersonKeys, 'version' | 'identity' | 'signature' | 'formerDevices'> & {

@@ -23,8 +23,7 @@ import type { KeySharing } from './key-sharing.js';
 import type { Members } from './members.js';
 import type { MessageReader } from './message-reader.js';
 import type { MessageWriter } from './message-writer.js';
-import { fileInfoOf } from './payload.js';
-import type { EncryptedFile } from './payload.js';
+import { fileInfoOf, type EncryptedFile } from './payload.js';
 
 export type Dependencies = {
   readonly device: Device;

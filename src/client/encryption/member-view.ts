@@ -1,9 +1,14 @@
 // What follows from a roster and the account's trust: who gets keys, and what the roster still lacks.
 import { isEncryptedDirect } from '../../model/content/encryption.js';
-import { shownKeys, shownName, verdictOn } from './known-person.js';
-import type { KnownPeopleRecord, KnownPerson, Verdict } from './known-person.js';
-import { currentMembership, personIn } from './roster.js';
-import type { Roster, Statement } from './roster.js';
+import {
+  shownKeys,
+  shownName,
+  verdictOn,
+  type KnownPeopleRecord,
+  type KnownPerson,
+  type Verdict,
+} from './known-person.js';
+import { currentMembership, personIn, type Roster, type Statement } from './roster.js';
 
 export type Standing =
   | Verdict

@@ -5,16 +5,30 @@ import { encodeSettings } from '../codec/encode.js';
 import type { GroupSettings } from '../types.js';
 import type { Device } from './device.js';
 import { encryptionError, outdated, untilCurrent } from './errors.js';
-import { masterKeyOf } from './known-people.js';
-import type { KnownPeople } from './known-people.js';
-import { decidedKey, shownKeys, trustedKey, verdictOn } from './known-person.js';
-import type { KnownPeopleRecord } from './known-person.js';
+import { masterKeyOf, type KnownPeople } from './known-people.js';
+import { decidedKey, shownKeys, trustedKey, verdictOn, type KnownPeopleRecord } from './known-person.js';
 import { userOf } from './matrix-names.js';
-import { exclusionOf, keyChanges, listed, trustedIds } from './member-view.js';
-import type { Change, ListedMember, MemberView } from './member-view.js';
+import {
+  exclusionOf,
+  keyChanges,
+  listed,
+  trustedIds,
+  type Change,
+  type ListedMember,
+  type MemberView,
+} from './member-view.js';
 import type { OwnIdentity } from './own-identity.js';
-import { currentMembership, emptyRoster, unstatedEnds, withEntries, withMembers } from './roster.js';
-import type { Reader, Roster, RosterEntry, Statement } from './roster.js';
+import {
+  currentMembership,
+  emptyRoster,
+  unstatedEnds,
+  withEntries,
+  withMembers,
+  type Reader,
+  type Roster,
+  type RosterEntry,
+  type Statement,
+} from './roster.js';
 import { sha256 } from './secrets.js';
 import { sign } from './signatures.js';
 

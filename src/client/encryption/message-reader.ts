@@ -15,16 +15,13 @@ import type { RequestOptions } from '../transport/failover.js';
 import { serverClock } from '../transport/server-clock.js';
 import type { Device } from './device.js';
 import { encryptionError } from './errors.js';
-import { keyIdsIn } from './key-sources.js';
-import type { KeySources } from './key-sources.js';
+import { keyIdsIn, type KeySources } from './key-sources.js';
 import type { KnownPeople } from './known-people.js';
 import type { KnownPerson } from './known-person.js';
 import { userOf } from './matrix-names.js';
 import type { Members } from './members.js';
-import { payloadOf } from './payload.js';
-import type { Payload } from './payload.js';
-import { currentMembership, hasHead } from './roster.js';
-import type { Roster } from './roster.js';
+import { payloadOf, type Payload } from './payload.js';
+import { currentMembership, hasHead, type Roster } from './roster.js';
 import { SeenMessages } from './seen-messages.js';
 
 /** Without a payload, the message is unreadable. */

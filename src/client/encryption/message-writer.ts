@@ -1,8 +1,11 @@
 import { Code } from '@connectrpc/connect';
 import type { Encrypted } from '../../api/holdfast/v1/content_pb.js';
 import type * as api from '../../api/holdfast/v1/conversation_pb.js';
-import { MessageService } from '../../api/holdfast/v1/message_pb.js';
-import type { EditMessageRequest, SendMessageRequest } from '../../api/holdfast/v1/message_pb.js';
+import {
+  MessageService,
+  type EditMessageRequest,
+  type SendMessageRequest,
+} from '../../api/holdfast/v1/message_pb.js';
 import { TeamService } from '../../api/holdfast/v1/team_pb.js';
 import { encryptionLimits } from '../../model/content/encryption.js';
 import { aliasesOfAll, mentionedIn, online } from '../../model/markup/mentions.js';
@@ -17,8 +20,7 @@ import { encryptionError, untilCurrent } from './errors.js';
 import type { KeySharing } from './key-sharing.js';
 import type { MemberView } from './members.js';
 import type { MessageReader } from './message-reader.js';
-import { messageType } from './payload.js';
-import type { Payload } from './payload.js';
+import { messageType, type Payload } from './payload.js';
 
 type Draft = Omit<Payload, 'senderId' | 'generation' | 'roster'>;
 

@@ -1,5 +1,9 @@
-import { BackupDecryptionKey, DehydratedDeviceKey, DeviceId } from '@matrix-org/matrix-sdk-crypto-wasm';
-import type { OlmMachine } from '@matrix-org/matrix-sdk-crypto-wasm';
+import {
+  BackupDecryptionKey,
+  DehydratedDeviceKey,
+  DeviceId,
+  type OlmMachine,
+} from '@matrix-org/matrix-sdk-crypto-wasm';
 import { base64 } from '@scure/base';
 import { EncryptionService } from '../../api/holdfast/v1/encryption_pb.js';
 import type * as api from '../../api/holdfast/v1/encryption_pb.js';
@@ -7,17 +11,13 @@ import { SessionService } from '../../api/holdfast/v1/session_pb.js';
 import { serverClock } from '../transport/server-clock.js';
 import { hasReason } from '../client-error.js';
 import { deleteKeys } from './device-store.js';
-import { newMachine } from './device.js';
-import type { Device, DeviceRecord } from './device.js';
+import { newMachine, type Device, type DeviceRecord } from './device.js';
 import { encryptionError } from './errors.js';
-import { masterKeyIn, masterKeyOf, signedDevices } from './known-people.js';
-import type { KnownPeople } from './known-people.js';
-import { shownKeys } from './known-person.js';
-import type { KnownPerson } from './known-person.js';
+import { masterKeyIn, masterKeyOf, signedDevices, type KnownPeople } from './known-people.js';
+import { shownKeys, type KnownPerson } from './known-person.js';
 import { userName, userOf } from './matrix-names.js';
 import { renewIfRolledBack } from './rollback.js';
-import { openSecrets, randomKey, sealSecrets, withEarlierKeys } from './secrets.js';
-import type { Secrets } from './secrets.js';
+import { openSecrets, randomKey, sealSecrets, withEarlierKeys, type Secrets } from './secrets.js';
 
 export type DeviceState =
   /** The user hasn't set up encryption. */

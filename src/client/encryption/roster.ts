@@ -8,8 +8,7 @@ import * as z from 'zod/mini';
 import { encryptedIdOf, isEncryptedDirect } from '../../model/content/encryption.js';
 import { parseObject } from './matrix-names.js';
 import { sha256 } from './secrets.js';
-import { isSigned } from './signatures.js';
-import type { Signed } from './signatures.js';
+import { isSigned, type Signed } from './signatures.js';
 
 const accountId = z.string().check(z.regex(/^[\w-]{22}$/));
 

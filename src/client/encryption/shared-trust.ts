@@ -7,8 +7,7 @@ import { outdated, trustInvalid, untilCurrent } from './errors.js';
 import { parseObject } from './matrix-names.js';
 import type { Secrets } from './secrets.js';
 import { isSigned, sign } from './signatures.js';
-import { isPlausible, merged, trustSchema } from './trust.js';
-import type { Trust } from './trust.js';
+import { isPlausible, merged, trustSchema, type Trust } from './trust.js';
 
 /** `sharedAs`: the identity and the generation under which the servers have all of it. */
 type TrustRecord = { readonly trust: Trust; readonly sharedAs?: string };

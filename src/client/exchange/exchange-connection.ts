@@ -1,12 +1,13 @@
-import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
-import type { MessageInitShape } from '@bufbuild/protobuf';
+import { create, fromBinary, toBinary, type MessageInitShape } from '@bufbuild/protobuf';
 import { Code, ConnectError } from '@connectrpc/connect';
-import { ExchangeRequestSchema, ExchangeResponseSchema } from '../../api/holdfast/v1/stream_pb.js';
-import type { ExchangeResponse } from '../../api/holdfast/v1/stream_pb.js';
+import {
+  ExchangeRequestSchema,
+  ExchangeResponseSchema,
+  type ExchangeResponse,
+} from '../../api/holdfast/v1/stream_pb.js';
 import { generationIn } from '../../wire/generation.js';
 import { serverClock } from '../transport/server-clock.js';
-import { decodeError, lostError, watchLimits } from './exchange-errors.js';
-import type { CallLimits } from './exchange-errors.js';
+import { decodeError, lostError, watchLimits, type CallLimits } from './exchange-errors.js';
 import type { ExchangeHeaders, FrameListener, FrameSocket, OpenSocket } from './frame-socket.js';
 import { Heartbeat } from './heartbeat.js';
 

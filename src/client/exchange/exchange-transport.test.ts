@@ -1,8 +1,12 @@
 import { setMaxListeners } from 'node:events';
-import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
-import type { MessageInitShape } from '@bufbuild/protobuf';
-import { Code, createClient, createContextValues } from '@connectrpc/connect';
-import type { CallOptions, Interceptor } from '@connectrpc/connect';
+import { create, fromBinary, toBinary, type MessageInitShape } from '@bufbuild/protobuf';
+import {
+  Code,
+  createClient,
+  createContextValues,
+  type CallOptions,
+  type Interceptor,
+} from '@connectrpc/connect';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { hang, lost, transports } from '../../../test/testkit/client/scripted-servers.js';
 import {
@@ -10,8 +14,11 @@ import {
   SendMessageRequestSchema,
   SubscribeResponseSchema,
 } from '../../api/holdfast/v1/message_pb.js';
-import { ExchangeRequestSchema, ExchangeResponseSchema } from '../../api/holdfast/v1/stream_pb.js';
-import type { ExchangeRequest } from '../../api/holdfast/v1/stream_pb.js';
+import {
+  ExchangeRequestSchema,
+  ExchangeResponseSchema,
+  type ExchangeRequest,
+} from '../../api/holdfast/v1/stream_pb.js';
 import { encodeRewind, requestHeaders } from '../../wire/generation.js';
 import { ClientError } from '../client-error.js';
 import { serverClock } from '../transport/server-clock.js';

@@ -1,24 +1,31 @@
-import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
-import type {
-  DescMessage,
-  DescMethod,
-  DescMethodStreaming,
-  DescMethodUnary,
-  MessageInitShape,
-  MessageShape,
+import {
+  create,
+  fromBinary,
+  toBinary,
+  type DescMessage,
+  type DescMethod,
+  type DescMethodStreaming,
+  type DescMethodUnary,
+  type MessageInitShape,
+  type MessageShape,
 } from '@bufbuild/protobuf';
-import { Code, ConnectError, createContextKey, createContextValues } from '@connectrpc/connect';
-import type { ContextValues, StreamResponse, Transport, UnaryResponse } from '@connectrpc/connect';
+import {
+  Code,
+  ConnectError,
+  createContextKey,
+  createContextValues,
+  type ContextValues,
+  type StreamResponse,
+  type Transport,
+  type UnaryResponse,
+} from '@connectrpc/connect';
 import { createAsyncIterable } from '@connectrpc/connect/protocol';
-import { defaultTiming } from './exchange-connection.js';
-import type { ExchangeConnection } from './exchange-connection.js';
-import { abortError, lostError } from './exchange-errors.js';
-import type { CallLimits } from './exchange-errors.js';
+import { defaultTiming, type ExchangeConnection } from './exchange-connection.js';
+import { abortError, lostError, type CallLimits } from './exchange-errors.js';
 import { ExchangeSupport } from './exchange-support.js';
 import type { OpenSocket } from './frame-socket.js';
 import { silenceWatch } from './heartbeat.js';
-import { LoginChannel, usageWindow } from './login-channel.js';
-import type { ChannelDependencies } from './login-channel.js';
+import { LoginChannel, usageWindow, type ChannelDependencies } from './login-channel.js';
 import type { Path } from './send-order.js';
 import { StreamBuffer } from './stream-buffer.js';
 

@@ -1,13 +1,11 @@
 import type { Transport } from '@connectrpc/connect';
 import { ClusterService } from '../../api/holdfast/v1/cluster_pb.js';
 import { systemClock } from '../async/clock.js';
-import { ExchangeConnection } from './exchange-connection.js';
-import type { defaultTiming } from './exchange-connection.js';
+import { ExchangeConnection, type defaultTiming } from './exchange-connection.js';
 import { abortError, lostError } from './exchange-errors.js';
 import type { ExchangeSupport } from './exchange-support.js';
 import type { ExchangeHeaders, OpenSocket } from './frame-socket.js';
-import { SendOrder } from './send-order.js';
-import type { Path } from './send-order.js';
+import { SendOrder, type Path } from './send-order.js';
 
 export type ChannelDependencies = {
   readonly fallback: Transport;

@@ -1,8 +1,7 @@
 import { Code, ConnectError } from '@connectrpc/connect';
 import { ClientError } from '../client-error.js';
 import type { ExchangeConnection } from './exchange-connection.js';
-import { lostError, watchLimits } from './exchange-errors.js';
-import type { CallLimits } from './exchange-errors.js';
+import { lostError, watchLimits, type CallLimits } from './exchange-errors.js';
 
 /** Undefined: ordinary requests. */
 export type Path = ExchangeConnection | undefined;

@@ -1,5 +1,4 @@
-import { Code } from '@connectrpc/connect';
-import type { ConnectError } from '@connectrpc/connect';
+import { Code, type ConnectError } from '@connectrpc/connect';
 import type { CallReceiver } from './exchange-connection.js';
 import { decodeError } from './exchange-errors.js';
 

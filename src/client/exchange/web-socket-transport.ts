@@ -1,7 +1,6 @@
 import type { Transport } from '@connectrpc/connect';
 import { ExchangeTransport } from './exchange-transport.js';
-import { exchangePath } from './frame-socket.js';
-import type { FrameListener, FrameSocket } from './frame-socket.js';
+import { exchangePath, type FrameListener, type FrameSocket } from './frame-socket.js';
 
 /** What the WebSockets of browsers and of the package `ws` have in common. */
 interface WebSocketLike {

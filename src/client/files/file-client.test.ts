@@ -1,7 +1,12 @@
 import { Code } from '@connectrpc/connect';
 import { expect, it } from 'vitest';
-import { failoverTo, hang, lost, refusal } from '../../../test/testkit/client/scripted-servers.js';
-import type { ScriptedServer } from '../../../test/testkit/client/scripted-servers.js';
+import {
+  failoverTo,
+  hang,
+  lost,
+  refusal,
+  type ScriptedServer,
+} from '../../../test/testkit/client/scripted-servers.js';
 import { ClientError } from '../client-error.js';
 import { FileClient } from './file-client.js';
 import type { FileTransfer } from './file-transfer.js';

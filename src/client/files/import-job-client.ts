@@ -1,7 +1,13 @@
 import { ImportJobService } from '../../api/holdfast/v1/import_job_pb.js';
 import type * as api from '../../api/holdfast/v1/import_job_pb.js';
-import { importFilePrefix, importJobStates, noImportChoices } from '../../model/importing/import-job.js';
-import type { ImportChoices, ImportJob, ImportJobReport } from '../../model/importing/import-job.js';
+import {
+  importFilePrefix,
+  importJobStates,
+  noImportChoices,
+  type ImportChoices,
+  type ImportJob,
+  type ImportJobReport,
+} from '../../model/importing/import-job.js';
 import { ClientError } from '../client-error.js';
 import { pick } from '../codec/pick.js';
 import { requiredField } from '../codec/required-field.js';

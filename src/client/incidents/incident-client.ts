@@ -28,8 +28,7 @@ import {
   declarationText,
   withoutMentions,
 } from './messages.js';
-import { Paging } from './page-responders.js';
-import type { IncidentPage } from './page-responders.js';
+import { Paging, type IncidentPage } from './page-responders.js';
 import { PartlyDone, laterStep } from './partly-done.js';
 import { t } from './texts.js';
 

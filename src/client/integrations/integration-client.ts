@@ -1,12 +1,13 @@
 import * as api from '../../api/holdfast/v1/integration_pb.js';
-import { noJsonFields, noRules } from '../../model/content/integrations.js';
-import type {
-  AlertRules,
-  Integration,
-  IntegrationChange,
-  IntegrationTarget,
-  JsonExample,
-  PreviewedAlert,
+import {
+  noJsonFields,
+  noRules,
+  type AlertRules,
+  type Integration,
+  type IntegrationChange,
+  type IntegrationTarget,
+  type JsonExample,
+  type PreviewedAlert,
 } from '../../model/content/integrations.js';
 import { decodePlain } from '../../wire/decode-plain.js';
 import { decodeRules, encodeRules, severityNames } from '../../wire/integrations.js';

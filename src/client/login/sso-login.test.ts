@@ -1,7 +1,12 @@
 import { Code } from '@connectrpc/connect';
 import { expect, it, vi } from 'vitest';
-import { lost, plainRandom, refusal, transports } from '../../../test/testkit/client/scripted-servers.js';
-import type { ScriptedServer } from '../../../test/testkit/client/scripted-servers.js';
+import {
+  lost,
+  plainRandom,
+  refusal,
+  transports,
+  type ScriptedServer,
+} from '../../../test/testkit/client/scripted-servers.js';
 import { FakeClock } from '../../../test/testkit/time/fake-clock.js';
 import { FinishSignInResponse_State as State } from '../../api/holdfast/v1/sign_in_pb.js';
 import { ChatClient } from '../chat-client.js';

@@ -1,6 +1,5 @@
 import type { ChatClient, DeviceInfo, Login } from '../chat-client.js';
-import { SignInClient } from './sign-in-client.js';
-import type { SignInWay } from './sign-in-client.js';
+import { SignInClient, type SignInWay } from './sign-in-client.js';
 
 /** Milliseconds between questions whether the person is done. */
 const pause = 2_000;

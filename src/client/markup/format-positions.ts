@@ -1,6 +1,5 @@
 import { named } from '../../model/markup/mentions.js';
-import { locatedNodes, signsOf } from './markup-node.js';
-import type { LocatedNode, Span } from './markup-node.js';
+import { locatedNodes, signsOf, type LocatedNode, type Span } from './markup-node.js';
 import { nodesOfLine } from './parse-line.js';
 import { parseMarkup } from './parse-markup.js';
 import { nodesOfWords } from './word-nodes.js';

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
-import { hasFormat, withFormatToggled } from './toggle-format.js';
-import type { Format, Selected } from './toggle-format.js';
+import { hasFormat, withFormatToggled, type Format, type Selected } from './toggle-format.js';
 
 /** `[` and `]` stand around what is selected. */
 function selectedIn(marked: string): Selected {

@@ -1,8 +1,15 @@
-import { linkTargets, edgesFrom, namesIn, overlap, structuresIn, widened } from './format-positions.js';
-import type { Line, Span } from './format-positions.js';
+import {
+  linkTargets,
+  edgesFrom,
+  namesIn,
+  overlap,
+  structuresIn,
+  widened,
+  type Line,
+  type Span,
+} from './format-positions.js';
 import { listMarker } from './list-marker.js';
-import { locatedNodes, signsOf } from './markup-node.js';
-import type { LocatedNode } from './markup-node.js';
+import { locatedNodes, signsOf, type LocatedNode } from './markup-node.js';
 import { nodesOfLine } from './parse-line.js';
 import { parseMarkup } from './parse-markup.js';
 

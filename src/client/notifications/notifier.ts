@@ -1,6 +1,5 @@
 import { quietEnd } from '../../model/quiet/quiet-end.js';
-import { quietEffect } from '../../model/quiet/quiet-hours.js';
-import type { QuietEffect } from '../../model/quiet/quiet-hours.js';
+import { quietEffect, type QuietEffect } from '../../model/quiet/quiet-hours.js';
 import { isInConversation } from '../../model/threads.js';
 import type { ChatModel } from '../chat-model.js';
 import type { ListedConversation } from '../conversations/conversation-list.js';

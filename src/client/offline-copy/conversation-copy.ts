@@ -1,9 +1,7 @@
-import { ConversationList } from '../conversations/conversation-list.js';
-import type { ListedConversation } from '../conversations/conversation-list.js';
+import { ConversationList, type ListedConversation } from '../conversations/conversation-list.js';
 import { asDeleted, withMarks, withoutSender } from '../rules/message-changes.js';
 import type { ChatEvent, Conversation, Message, Time } from '../types.js';
-import { copyLimits, sizeOf } from './copy-index.js';
-import type { CopyPart } from './copy-index.js';
+import { copyLimits, sizeOf, type CopyPart } from './copy-index.js';
 
 /** What the offline copy has of one conversation. A part is undefined until it is fetched, or if it does not fit. */
 export type ConversationCopy = {

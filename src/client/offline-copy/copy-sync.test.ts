@@ -8,8 +8,7 @@ import { ClientError } from '../client-error.js';
 import type { ChatSnapshot } from '../state/chat-snapshot.js';
 import type { ChatEvent, Conversation, Group, Message } from '../types.js';
 import { asListed, withoutExpired } from './conversation-copy.js';
-import { readCheckpoint, readCopy } from './copy-store.js';
-import type { CopyStore } from './copy-store.js';
+import { readCheckpoint, readCopy, type CopyStore } from './copy-store.js';
 import { CopySync } from './copy-sync.js';
 
 function message(conversationId: string, seq: number, more: Partial<Message> = {}): Message {

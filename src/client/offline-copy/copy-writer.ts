@@ -1,12 +1,34 @@
 import { isEncrypted } from '../../model/content/encryption.js';
 import { needsDecrypting } from '../rules/encrypted-messages.js';
 import type { ChatEvent, Conversation } from '../types.js';
-import { asListed, conversationIdOf, newestOf, staleAfter, withEvent } from './conversation-copy.js';
-import type { ConversationCopy } from './conversation-copy.js';
-import { allocate, copyLimits, copyParts, sizeOf, storedBytes, surplus } from './copy-index.js';
-import type { CopyPart, IndexEntry, PartName, PartState } from './copy-index.js';
-import { copyNames, readCheckpoint, readCopy, readIndex } from './copy-store.js';
-import type { Checkpoint, CopyStore } from './copy-store.js';
+import {
+  asListed,
+  conversationIdOf,
+  newestOf,
+  staleAfter,
+  withEvent,
+  type ConversationCopy,
+} from './conversation-copy.js';
+import {
+  allocate,
+  copyLimits,
+  copyParts,
+  sizeOf,
+  storedBytes,
+  surplus,
+  type CopyPart,
+  type IndexEntry,
+  type PartName,
+  type PartState,
+} from './copy-index.js';
+import {
+  copyNames,
+  readCheckpoint,
+  readCopy,
+  readIndex,
+  type Checkpoint,
+  type CopyStore,
+} from './copy-store.js';
 
 const missing: PartState = { state: 'missing', bytes: 0 };
 /** Of conversations that the user has pinned to the top, and of new ones until they are fetched. */

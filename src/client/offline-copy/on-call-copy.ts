@@ -1,7 +1,6 @@
 import type { Schedule, ScheduleCalendar, ScheduleWarning, Shift } from '../../model/content/on-call.js';
 import type { Profile, Time } from '../types.js';
-import { copyNames } from './copy-store.js';
-import type { CopyStore } from './copy-store.js';
+import { copyNames, type CopyStore } from './copy-store.js';
 
 /** Who is on call in the coming two weeks. The server has computed all shifts. */
 export type OnCallCopy = {

@@ -11,8 +11,7 @@ import { Listeners } from '../async/listeners.js';
 import { ChatClient } from '../chat-client.js';
 import type { ChatSnapshot } from '../state/chat-snapshot.js';
 import type { ChatEvent } from '../types.js';
-import { copyNames } from './copy-store.js';
-import type { CopyStore } from './copy-store.js';
+import { copyNames, type CopyStore } from './copy-store.js';
 import { calendarsAt, readOnCallCopy } from './on-call-copy.js';
 import { syncOnCall } from './on-call-sync.js';
 

@@ -2,13 +2,10 @@ import { day, hour } from '../../platform/time/durations.js';
 import type { ChatClient } from '../chat-client.js';
 import { hasReason } from '../client-error.js';
 import { OnCallClient } from '../rpc/on-call-client.js';
-import { LiveList } from '../state/live-list.js';
-import type { ListModel } from '../state/live-list.js';
+import { LiveList, type ListModel } from '../state/live-list.js';
 import { serverClock } from '../transport/server-clock.js';
-import { copyNames } from './copy-store.js';
-import type { CopyStore } from './copy-store.js';
-import { readOnCallCopy } from './on-call-copy.js';
-import type { OnCallCopy } from './on-call-copy.js';
+import { copyNames, type CopyStore } from './copy-store.js';
+import { readOnCallCopy, type OnCallCopy } from './on-call-copy.js';
 
 /** In milliseconds. */
 const pauses = {

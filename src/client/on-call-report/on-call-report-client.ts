@@ -1,7 +1,13 @@
 import { OnCallReportService } from '../../api/holdfast/v1/on_call_report_pb.js';
 import * as api from '../../api/holdfast/v1/on_call_report_pb.js';
-import { defaultWorkingHours, emptySplit } from '../../model/content/on-call-report.js';
-import type { OnCallReport, ReportLimits, ReportRequest, Split } from '../../model/content/on-call-report.js';
+import {
+  defaultWorkingHours,
+  emptySplit,
+  type OnCallReport,
+  type ReportLimits,
+  type ReportRequest,
+  type Split,
+} from '../../model/content/on-call-report.js';
 import { decodePlain } from '../../wire/decode-plain.js';
 import { pick, pickIfSet } from '../codec/pick.js';
 import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';

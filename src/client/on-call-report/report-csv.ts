@@ -1,5 +1,10 @@
-import { totalOf, weekParts } from '../../model/content/on-call-report.js';
-import type { OnCallReport, Split, WorkingHours } from '../../model/content/on-call-report.js';
+import {
+  totalOf,
+  weekParts,
+  type OnCallReport,
+  type Split,
+  type WorkingHours,
+} from '../../model/content/on-call-report.js';
 import { asText, csvOf } from './csv.js';
 
 const dayNames = ['mon', 'tue', 'wed', 'thu', 'fri', 'sat', 'sun'];

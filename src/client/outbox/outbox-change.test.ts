@@ -2,15 +2,19 @@ import { create } from '@bufbuild/protobuf';
 import { Code, ConnectError } from '@connectrpc/connect';
 import { expect, it, onTestFinished } from 'vitest';
 import { Script } from '../../../test/testkit/client/scripted-chat.js';
-import { lost, plainRandom, refusal, transports } from '../../../test/testkit/client/scripted-servers.js';
-import type { ScriptedServer } from '../../../test/testkit/client/scripted-servers.js';
+import {
+  lost,
+  plainRandom,
+  refusal,
+  transports,
+  type ScriptedServer,
+} from '../../../test/testkit/client/scripted-servers.js';
 import { FakeClock, quiet } from '../../../test/testkit/time/fake-clock.js';
 import { SubscribeResponseSchema } from '../../api/holdfast/v1/message_pb.js';
 import { ChatClient } from '../chat-client.js';
 import { ChatModel } from '../chat-model.js';
 import { ChatSession } from '../chat-session.js';
-import { MemoryOutboxStorage } from './outbox-storage.js';
-import type { OutboxStorage } from './outbox-storage.js';
+import { MemoryOutboxStorage, type OutboxStorage } from './outbox-storage.js';
 
 const place = { conversationId: 'c', seq: 2 };
 const vote = { kind: 'react', ...place, emoji: '1️⃣', remove: false } as const;

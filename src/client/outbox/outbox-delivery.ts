@@ -7,10 +7,18 @@ import { ClientError, hasReason } from '../client-error.js';
 import { isFound } from '../rules/conversation-names.js';
 import type { Message } from '../types.js';
 import { prepareFirstTry } from './first-try.js';
-import { affects } from './outbox-change.js';
-import type { MessageChange } from './outbox-change.js';
-import { changeRecord, changeView, compareItems, extrasOf, newItem, view } from './outbox-entry.js';
-import type { ChangeEntry, OutboxEntry, OutboxItem } from './outbox-entry.js';
+import { affects, type MessageChange } from './outbox-change.js';
+import {
+  changeRecord,
+  changeView,
+  compareItems,
+  extrasOf,
+  newItem,
+  view,
+  type ChangeEntry,
+  type OutboxEntry,
+  type OutboxItem,
+} from './outbox-entry.js';
 import type { OutboxFiles } from './outbox-files.js';
 import type { OutboxHistory } from './outbox-history.js';
 import { OutboxOrder } from './outbox-order.js';

@@ -2,15 +2,19 @@ import { Code } from '@connectrpc/connect';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { ModelServer } from '../../../test/testkit/client/model-server.js';
-import { hang, lost, refusal, transports } from '../../../test/testkit/client/scripted-servers.js';
-import type { ScriptedServer } from '../../../test/testkit/client/scripted-servers.js';
+import {
+  hang,
+  lost,
+  refusal,
+  transports,
+  type ScriptedServer,
+} from '../../../test/testkit/client/scripted-servers.js';
 import { howOften } from '../../../test/testkit/runner/how-often.js';
 import { FakeClock } from '../../../test/testkit/time/fake-clock.js';
 import { ChatClient } from '../chat-client.js';
 import { Outbox } from '../outbox.js';
 import { ClientSender } from './client-sender.js';
-import { MemoryOutboxStorage } from './outbox-storage.js';
-import type { OutboxRecord, OutboxStorage } from './outbox-storage.js';
+import { MemoryOutboxStorage, type OutboxRecord, type OutboxStorage } from './outbox-storage.js';
 
 // What can happen to a request. A late one arrives after its sender has given it up.
 const fates = ['done', 'done', 'cut before', 'cut after', 'hangs', 'done, hangs', 'late', 'refused'] as const;

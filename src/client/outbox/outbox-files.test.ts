@@ -6,8 +6,7 @@ import { ClientError } from '../client-error.js';
 import { FileClient } from '../files/file-client.js';
 import { Outbox } from '../outbox.js';
 import type { Message } from '../types.js';
-import { PersistedFiles } from './outbox-files.js';
-import type { OutboxFiles, WaitingFile } from './outbox-files.js';
+import { PersistedFiles, type OutboxFiles, type WaitingFile } from './outbox-files.js';
 import type { OutboxSender } from './outbox-sender.js';
 import { MemoryOutboxStorage } from './outbox-storage.js';
 

@@ -1,7 +1,6 @@
 import type { ContentInput } from '../../model/content/content.js';
 import { textWith } from '../../model/content/fallback.js';
-import { legacyContent } from '../../model/content/legacy.js';
-import type { LegacyMessage } from '../../model/content/legacy.js';
+import { legacyContent, type LegacyMessage } from '../../model/content/legacy.js';
 
 type Unsent = LegacyMessage & { readonly content?: ContentInput | undefined };
 

@@ -2,8 +2,7 @@ import { Observable } from '../async/observable.js';
 import type { ChatClient } from '../chat-client.js';
 import { ClientError } from '../client-error.js';
 import type { Message } from '../types.js';
-import { findLost } from './find-lost.js';
-import type { LostMessage } from './find-lost.js';
+import { findLost, type LostMessage } from './find-lost.js';
 import type { SentLog } from './sent-log.js';
 import { sentName } from './sent-storage.js';
 

@@ -38,8 +38,7 @@ import type {
   Time,
 } from '../types.js';
 import { partsOf } from './account-file.js';
-import { ServiceClient } from './service-client.js';
-import type { Requester } from './service-client.js';
+import { ServiceClient, type Requester } from './service-client.js';
 import { decodeServiceInfo } from './service-info.js';
 
 /** Reasons of refusals for want of a role. */

@@ -1,8 +1,8 @@
-import type { BotCredential as ApiCredential } from '../../api/holdfast/v1/bot_admin_pb.js';
 import {
   BotAdminService,
   BotCredentialSchema,
   ManagedBotSchema,
+  type BotCredential as ApiCredential,
 } from '../../api/holdfast/v1/bot_admin_pb.js';
 import type { BotCredential, BotRevocation, MakerChoice, ManagedBot } from '../../model/managed-bots.js';
 import { decodePlain, ifSet } from '../../wire/decode-plain.js';

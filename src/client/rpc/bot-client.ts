@@ -6,8 +6,10 @@ import {
   BotService,
   BotTokenSchema,
   HookSchema,
+  type Bot as ApiBot,
+  type BotToken as ApiToken,
+  type Hook as ApiHook,
 } from '../../api/holdfast/v1/bot_pb.js';
-import type { Bot as ApiBot, BotToken as ApiToken, Hook as ApiHook } from '../../api/holdfast/v1/bot_pb.js';
 import type {
   Bot,
   BotChange,

@@ -1,8 +1,14 @@
 import { DrillService } from '../../api/holdfast/v1/drill_pb.js';
 import type * as api from '../../api/holdfast/v1/drill_pb.js';
 import { deliveryMethods } from '../../model/content/urgent-timeline.js';
-import { drillReaches, keyReadinesses } from '../../model/drill.js';
-import type { DrillList, DrillResult, DrillSchedule, PendingDrill } from '../../model/drill.js';
+import {
+  drillReaches,
+  keyReadinesses,
+  type DrillList,
+  type DrillResult,
+  type DrillSchedule,
+  type PendingDrill,
+} from '../../model/drill.js';
 import { methodNames, resultNames } from '../../wire/urgent-timeline.js';
 import { decodeTime } from '../codec/decode-time.js';
 import { pick, pickIfSet } from '../codec/pick.js';

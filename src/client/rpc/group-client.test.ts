@@ -1,7 +1,11 @@
 import { Code } from '@connectrpc/connect';
 import { describe, expect, it } from 'vitest';
-import { failoverTo, lost, refusal } from '../../../test/testkit/client/scripted-servers.js';
-import type { ScriptedServer } from '../../../test/testkit/client/scripted-servers.js';
+import {
+  failoverTo,
+  lost,
+  refusal,
+  type ScriptedServer,
+} from '../../../test/testkit/client/scripted-servers.js';
 import type {
   GroupHistory,
   GroupJoin,

@@ -1,5 +1,4 @@
-import { ConversationService } from '../../api/holdfast/v1/conversation_pb.js';
-import type { GetConversationResponse } from '../../api/holdfast/v1/conversation_pb.js';
+import { ConversationService, type GetConversationResponse } from '../../api/holdfast/v1/conversation_pb.js';
 import { isEncrypted } from '../../model/content/encryption.js';
 import { ClientError } from '../client-error.js';
 import { decodeInvitation, decodeMember, decodeSummary } from '../codec/decode-group.js';

@@ -1,6 +1,10 @@
 import { create } from '@bufbuild/protobuf';
-import { MailLanguage, MailService, MailSettingsSchema } from '../../api/holdfast/v1/mail_pb.js';
-import type { MailSettings as ApiSettings } from '../../api/holdfast/v1/mail_pb.js';
+import {
+  MailLanguage,
+  MailService,
+  MailSettingsSchema,
+  type MailSettings as ApiSettings,
+} from '../../api/holdfast/v1/mail_pb.js';
 import { pick } from '../codec/pick.js';
 import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
 import { ServiceClient } from './service-client.js';

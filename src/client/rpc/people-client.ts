@@ -1,6 +1,5 @@
 import { timestampFromMs } from '@bufbuild/protobuf/wkt';
-import { PeopleService } from '../../api/holdfast/v1/people_pb.js';
-import type { Profile as ApiProfile } from '../../api/holdfast/v1/people_pb.js';
+import { PeopleService, type Profile as ApiProfile } from '../../api/holdfast/v1/people_pb.js';
 import { presences } from '../../wire/names.js';
 import { pick, pickIfSet } from '../codec/pick.js';
 import { requiredField } from '../codec/required-field.js';

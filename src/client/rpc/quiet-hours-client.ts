@@ -1,5 +1,9 @@
-import { QuietService } from '../../api/holdfast/v1/quiet_pb.js';
-import type { QuietHours as ApiQuietHours, QuietPeriod, QuietWeek } from '../../api/holdfast/v1/quiet_pb.js';
+import {
+  QuietService,
+  type QuietHours as ApiQuietHours,
+  type QuietPeriod,
+  type QuietWeek,
+} from '../../api/holdfast/v1/quiet_pb.js';
 import type { QuietHours, WeeklyHours } from '../../model/quiet/quiet-hours.js';
 import { decodeTime } from '../codec/decode-time.js';
 import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';

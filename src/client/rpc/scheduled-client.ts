@@ -1,5 +1,7 @@
-import { ScheduledService } from '../../api/holdfast/v1/scheduled_pb.js';
-import type { ScheduledMessage as ApiScheduled } from '../../api/holdfast/v1/scheduled_pb.js';
+import {
+  ScheduledService,
+  type ScheduledMessage as ApiScheduled,
+} from '../../api/holdfast/v1/scheduled_pb.js';
 import type { ScheduledChange, ScheduledMessage } from '../../model/scheduled.js';
 import { encodeTarget } from '../codec/encode.js';
 import { pick } from '../codec/pick.js';

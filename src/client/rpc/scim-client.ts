@@ -1,6 +1,5 @@
 import { GetScimStatusResponseSchema, ScimService } from '../../api/holdfast/v1/scim_pb.js';
-import { scimTroubles } from '../../model/scim.js';
-import type { ScimStatus } from '../../model/scim.js';
+import { scimTroubles, type ScimStatus } from '../../model/scim.js';
 import { decodePlain } from '../../wire/decode-plain.js';
 import { pick } from '../codec/pick.js';
 import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';

@@ -1,7 +1,6 @@
 import { SecurityService } from '../../api/holdfast/v1/security_pb.js';
 import type * as api from '../../api/holdfast/v1/security_pb.js';
-import { SessionService } from '../../api/holdfast/v1/session_pb.js';
-import type { CodeSetup } from '../../api/holdfast/v1/session_pb.js';
+import { SessionService, type CodeSetup } from '../../api/holdfast/v1/session_pb.js';
 import { decodeSession } from '../codec/decode.js';
 import { pick, pickIfSet } from '../codec/pick.js';
 import { requiredField } from '../codec/required-field.js';

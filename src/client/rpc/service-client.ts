@@ -1,6 +1,5 @@
 import type { DescMessage, DescMethodUnary, MessageShape } from '@bufbuild/protobuf';
-import { encodePlain } from '../../wire/encode-plain.js';
-import type { PlainFields } from '../../wire/encode-plain.js';
+import { encodePlain, type PlainFields } from '../../wire/encode-plain.js';
 import type { Failover, RequestRules, ServerRequest } from '../transport/failover.js';
 
 /** The two retry rules. */

@@ -1,5 +1,4 @@
-import { AccountService, LayoutSchema } from '../../api/holdfast/v1/account_pb.js';
-import type { Layout } from '../../api/holdfast/v1/account_pb.js';
+import { AccountService, LayoutSchema, type Layout } from '../../api/holdfast/v1/account_pb.js';
 import type { ServiceInfo } from '../../model/service-setup.js';
 import { namesOf } from '../../wire/enum-names.js';
 import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';

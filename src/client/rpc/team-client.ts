@@ -1,5 +1,8 @@
-import { TeamService } from '../../api/holdfast/v1/team_pb.js';
-import type { Team as ApiTeam, TeamSummary as ApiSummary } from '../../api/holdfast/v1/team_pb.js';
+import {
+  TeamService,
+  type Team as ApiTeam,
+  type TeamSummary as ApiSummary,
+} from '../../api/holdfast/v1/team_pb.js';
 import { isEncrypted } from '../../model/content/encryption.js';
 import type { Team, TeamChange, TeamSummary } from '../../model/teams.js';
 import { hasReason } from '../client-error.js';

@@ -1,10 +1,8 @@
 import { Observable } from '../async/observable.js';
 import type { BlockedIds } from '../cache/cached-chat.js';
 import type { ChatClient } from '../chat-client.js';
-import { allPages } from '../rpc/all-pages.js';
-import type { WholePage } from '../rpc/all-pages.js';
-import { LiveList } from './live-list.js';
-import type { ListModel } from './live-list.js';
+import { allPages, type WholePage } from '../rpc/all-pages.js';
+import { LiveList, type ListModel } from './live-list.js';
 
 type Person = { readonly accountId: string; readonly username: string };
 

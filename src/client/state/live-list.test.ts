@@ -4,8 +4,7 @@ import { Listeners } from '../async/listeners.js';
 import { ClientError } from '../client-error.js';
 import type { ChatEvent } from '../types.js';
 import type { ChatSnapshot } from './chat-snapshot.js';
-import { LiveList } from './live-list.js';
-import type { ListChange } from './live-list.js';
+import { LiveList, type ListChange } from './live-list.js';
 
 beforeEach(() => {
   vi.useFakeTimers();

@@ -1,6 +1,5 @@
 import { backOffDelay } from '../../platform/retry/back-off.js';
-import { systemClock } from '../async/clock.js';
-import type { Clock } from '../async/clock.js';
+import { systemClock, type Clock } from '../async/clock.js';
 import { Observable } from '../async/observable.js';
 import { ClientError } from '../client-error.js';
 import type { ChatEvent } from '../types.js';

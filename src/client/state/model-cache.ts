@@ -1,12 +1,16 @@
 import type { Clock } from '../async/clock.js';
-import { cacheFormat, cacheKey, messagesIn } from '../cache/cached-chat.js';
-import type { CachedChat, CachedOverview } from '../cache/cached-chat.js';
+import {
+  cacheFormat,
+  cacheKey,
+  messagesIn,
+  type CachedChat,
+  type CachedOverview,
+} from '../cache/cached-chat.js';
 import type { ConversationList } from '../conversations/conversation-list.js';
 import type { ReadMarks } from '../conversations/read-marks.js';
 import type { ThreadStates } from '../conversations/thread-states.js';
 import type { StreamPosition } from '../event-stream.js';
-import { peopleInConversation, peopleInMessage } from '../people.js';
-import type { People } from '../people.js';
+import { peopleInConversation, peopleInMessage, type People } from '../people.js';
 import { threadKey } from '../rules/thread-key.js';
 import type { Timeline } from '../timeline.js';
 import type { BlockedPeople } from './blocked-people.js';

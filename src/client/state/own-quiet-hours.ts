@@ -2,12 +2,10 @@ import { quietEnd } from '../../model/quiet/quiet-end.js';
 import type { QuietHours } from '../../model/quiet/quiet-hours.js';
 import { Observable } from '../async/observable.js';
 import type { ChatClient } from '../chat-client.js';
-import { QuietHoursClient } from '../rpc/quiet-hours-client.js';
-import type { QuietHoursUpdate } from '../rpc/quiet-hours-client.js';
+import { QuietHoursClient, type QuietHoursUpdate } from '../rpc/quiet-hours-client.js';
 import { serverClock } from '../transport/server-clock.js';
 import type { Time } from '../types.js';
-import { LiveList } from './live-list.js';
-import type { ListModel } from './live-list.js';
+import { LiveList, type ListModel } from './live-list.js';
 
 /** Milliseconds after which the periods are asked for again. They reach a week ahead. */
 const freshFor = 86_400_000;

@@ -1,13 +1,17 @@
 import { ClientError } from '../client-error.js';
-import { messagesIn } from '../cache/cached-chat.js';
-import type { CachedTimeline } from '../cache/cached-chat.js';
+import { messagesIn, type CachedTimeline } from '../cache/cached-chat.js';
 import type { ListedConversation } from '../conversations/conversation-list.js';
 import type { OutboxEntry } from '../outbox/outbox-entry.js';
 import type { OutboxExtras } from '../outbox/outbox-storage.js';
 import type { ThreadName } from '../rpc/thread-client.js';
 import { asDeleted } from '../rules/message-changes.js';
-import { reachesEnd, Timeline } from '../timeline.js';
-import type { PageBound, TimelineDependencies, TimelineSnapshot } from '../timeline.js';
+import {
+  reachesEnd,
+  Timeline,
+  type PageBound,
+  type TimelineDependencies,
+  type TimelineSnapshot,
+} from '../timeline.js';
 import type { ChatEvent, Message, Page, Thread } from '../types.js';
 
 /**

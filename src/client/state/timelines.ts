@@ -1,12 +1,10 @@
 import type { CachedTimeline } from '../cache/cached-chat.js';
 import { threadKey } from '../rules/thread-key.js';
-import { Timeline } from '../timeline.js';
-import type { TimelineDependencies } from '../timeline.js';
+import { Timeline, type TimelineDependencies } from '../timeline.js';
 import type { Message, Target } from '../types.js';
 import { ThreadTimeline } from './thread-timeline.js';
 import { TimelineCache } from './timeline-cache.js';
-import { isSame, TimelineReloads } from './timeline-reloads.js';
-import type { TimelineName } from './timeline-reloads.js';
+import { isSame, TimelineReloads, type TimelineName } from './timeline-reloads.js';
 
 /** Number of closed conversations that stay in memory. */
 const mostKept = 50;

@@ -5,8 +5,7 @@ import { timeTextIn } from './message-fields.js';
 import type { Outline, Post } from './outline.js';
 import type { Period } from './period.js';
 import { PostBuilder } from './post-builder.js';
-import { callersIn } from './read-period.js';
-import type { DetailedMessage, PeriodContent } from './read-period.js';
+import { callersIn, type DetailedMessage, type PeriodContent } from './read-period.js';
 
 /** `reader`: the username of the person who exports. */
 export type OutlineRequest = Period & {

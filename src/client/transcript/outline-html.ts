@@ -1,5 +1,4 @@
-import type { AnyNode } from '../markup/markup-node.js';
-import { childrenOf } from '../markup/markup-node.js';
+import { childrenOf, type AnyNode } from '../markup/markup-node.js';
 import { escaped, htmlStart } from './formats.js';
 import type { Outline, Post } from './outline.js';
 import { outlineStyles } from './outline-styles.js';

@@ -1,6 +1,5 @@
 import { printable } from '../display-text/printable.js';
-import { childrenOf, shownText } from '../markup/markup-node.js';
-import type { AnyNode } from '../markup/markup-node.js';
+import { childrenOf, shownText, type AnyNode } from '../markup/markup-node.js';
 import { codeSpan } from './formats.js';
 import type { Outline, Post } from './outline.js';
 

@@ -1,6 +1,5 @@
 import { minutesAndSeconds } from '../../model/content/fallback.js';
-import { zonedFormat } from '../../platform/time/zoned-text.js';
-import type { ZonedFormat } from '../../platform/time/zoned-text.js';
+import { zonedFormat, type ZonedFormat } from '../../platform/time/zoned-text.js';
 import { buttonText } from '../display-text/button-text.js';
 import { fileTitle } from '../display-text/files-text.js';
 import { groupEventText } from '../display-text/group-event-text.js';
@@ -14,8 +13,7 @@ import { parseMarkup } from '../markup/parse-markup.js';
 import { plainTextOf } from '../markup/plain-text.js';
 import type { Message, Time } from '../types.js';
 import type { Note, Post } from './outline.js';
-import { callersIn } from './read-period.js';
-import type { DetailedMessage, PeriodContent } from './read-period.js';
+import { callersIn, type DetailedMessage, type PeriodContent } from './read-period.js';
 
 /** Number of characters of a quoted message. */
 const quoteLength = 80;

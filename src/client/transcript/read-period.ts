@@ -6,8 +6,7 @@ import { peopleInMessage } from '../people.js';
 import { UrgentClient } from '../rpc/urgent-client.js';
 import { asDeleted } from '../rules/message-changes.js';
 import type { Conversation, Message, MessageVersion, Target } from '../types.js';
-import { messagesIn } from './period.js';
-import type { Period } from './period.js';
+import { messagesIn, type Period } from './period.js';
 import { patience, withinRate } from './within-rate.js';
 
 /** A message with what only further requests tell. */

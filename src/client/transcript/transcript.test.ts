@@ -6,8 +6,8 @@ import {
   plainRandom,
   refusal,
   transports,
+  type ScriptedServer,
 } from '../../../test/testkit/client/scripted-servers.js';
-import type { ScriptedServer } from '../../../test/testkit/client/scripted-servers.js';
 import { FakeClock } from '../../../test/testkit/time/fake-clock.js';
 import { ChatClient } from '../chat-client.js';
 import { transcript } from './transcript.js';

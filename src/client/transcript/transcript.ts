@@ -1,14 +1,11 @@
 import type { ChatClient } from '../chat-client.js';
 import { ClientError } from '../client-error.js';
 import { senderText } from '../display-text/people-text.js';
-import { UrgentClient } from '../rpc/urgent-client.js';
-import type { UrgentTarget } from '../rpc/urgent-client.js';
+import { UrgentClient, type UrgentTarget } from '../rpc/urgent-client.js';
 import type { Message, Target } from '../types.js';
-import { writers } from './formats.js';
-import type { Field, TranscriptFormat } from './formats.js';
+import { writers, type Field, type TranscriptFormat } from './formats.js';
 import { messageFields, timeTextIn } from './message-fields.js';
-import { messagesIn } from './period.js';
-import type { Period } from './period.js';
+import { messagesIn, type Period } from './period.js';
 import { timelineFields, urgentFields } from './urgent-fields.js';
 import { patience, withinRate } from './within-rate.js';
 

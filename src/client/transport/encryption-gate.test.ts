@@ -1,6 +1,11 @@
 import { readdirSync } from 'node:fs';
-import { ScalarType } from '@bufbuild/protobuf';
-import type { DescField, DescMessage, DescMethod, DescService } from '@bufbuild/protobuf';
+import {
+  ScalarType,
+  type DescField,
+  type DescMessage,
+  type DescMethod,
+  type DescService,
+} from '@bufbuild/protobuf';
 import { beforeAll, expect, it } from 'vitest';
 import { CallService } from '../../api/holdfast/v1/call_pb.js';
 import { InteractionService } from '../../api/holdfast/v1/interaction_pb.js';

@@ -7,8 +7,8 @@ import {
   lost,
   paused,
   refusal,
+  type ScriptedServer,
 } from '../../../test/testkit/client/scripted-servers.js';
-import type { ScriptedServer } from '../../../test/testkit/client/scripted-servers.js';
 import type { RequestRules, Failover } from './failover.js';
 
 /** A server that records its calls in `asked`. `answer` returns the result or throws an error. */

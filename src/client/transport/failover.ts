@@ -1,7 +1,6 @@
 import { backOffDelay } from '../../platform/retry/back-off.js';
 import { requestHeaders } from '../../wire/generation.js';
-import { createClient } from '@connectrpc/connect';
-import type { CallOptions, Client, Transport } from '@connectrpc/connect';
+import { createClient, type CallOptions, type Client, type Transport } from '@connectrpc/connect';
 import { AccountService } from '../../api/holdfast/v1/account_pb.js';
 import { ClusterService } from '../../api/holdfast/v1/cluster_pb.js';
 import { ConversationService } from '../../api/holdfast/v1/conversation_pb.js';
@@ -16,8 +15,7 @@ import { ClientError, hasReason } from '../client-error.js';
 import { EncryptionGate } from './encryption-gate.js';
 import { refuseNumberedWrites } from './refuse-numbered-writes.js';
 import { RewindTracker } from './rewind-tracker.js';
-import { ServerDiscovery } from './server-discovery.js';
-import type { AddressKind } from './server-discovery.js';
+import { ServerDiscovery, type AddressKind } from './server-discovery.js';
 import type { ServerList } from './server-list.js';
 import { Watchdog } from './watchdog.js';
 

@@ -6,11 +6,10 @@ import {
   plainRandom,
   refusal,
   transports,
+  type ScriptedServer,
 } from '../../../test/testkit/client/scripted-servers.js';
-import type { ScriptedServer } from '../../../test/testkit/client/scripted-servers.js';
 import { FakeClock } from '../../../test/testkit/time/fake-clock.js';
-import { ChatClient } from '../chat-client.js';
-import type { ChatClientOptions } from '../chat-client.js';
+import { ChatClient, type ChatClientOptions } from '../chat-client.js';
 
 type FakeNode = {
   /** Milliseconds for a ping, by the time of the clock. */

@@ -1,5 +1,4 @@
-import { ScalarType } from '@bufbuild/protobuf';
-import type { DescField, DescMessage } from '@bufbuild/protobuf';
+import { ScalarType, type DescField, type DescMessage } from '@bufbuild/protobuf';
 
 /** Fields that carry no message text in any request. */
 const identifiers =

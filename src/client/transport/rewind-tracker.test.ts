@@ -3,8 +3,7 @@ import { expect, it, vi } from 'vitest';
 import { ErrorInfoSchema } from '../../api/google/rpc/error_details_pb.js';
 import { MessageService } from '../../api/holdfast/v1/message_pb.js';
 import { encodeRewind, generationIn } from '../../wire/generation.js';
-import { ChatClient } from '../chat-client.js';
-import type { ChatClientOptions } from '../chat-client.js';
+import { ChatClient, type ChatClientOptions } from '../chat-client.js';
 
 const rewind = { generation: 20, keptUntil: 10, reopenedAt: 20 };
 const deletion = { conversationId: 'c', seqs: [1], forEveryone: true };

@@ -1,7 +1,11 @@
 import { create } from '@bufbuild/protobuf';
 import { describe, expect, it } from 'vitest';
-import { failoverTo, hang, lost } from '../../../test/testkit/client/scripted-servers.js';
-import type { ScriptedServer } from '../../../test/testkit/client/scripted-servers.js';
+import {
+  failoverTo,
+  hang,
+  lost,
+  type ScriptedServer,
+} from '../../../test/testkit/client/scripted-servers.js';
 import { GetStatusResponseSchema } from '../../api/holdfast/v1/cluster_pb.js';
 import { SubscribeResponseSchema } from '../../api/holdfast/v1/message_pb.js';
 import { EventStream } from '../event-stream.js';

@@ -1,8 +1,12 @@
-import type { Interceptor } from '@connectrpc/connect';
-import { Code } from '@connectrpc/connect';
+import { Code, type Interceptor } from '@connectrpc/connect';
 import { expect, it } from 'vitest';
-import { failoverTo, hang, paused, refusal } from '../../../test/testkit/client/scripted-servers.js';
-import type { ScriptedServer } from '../../../test/testkit/client/scripted-servers.js';
+import {
+  failoverTo,
+  hang,
+  paused,
+  refusal,
+  type ScriptedServer,
+} from '../../../test/testkit/client/scripted-servers.js';
 import { EventStream } from '../event-stream.js';
 import { FileClient } from '../files/file-client.js';
 import type { FileTransfer } from '../files/file-transfer.js';

@@ -3,8 +3,7 @@ import { chmod, mkdir, open, readFile, readdir, rm } from 'node:fs/promises';
 import { isIP } from 'node:net';
 import { dirname, join } from 'node:path';
 import { errorMessage } from '../../platform/text/error-message.js';
-import { makeAuthority, makeNodeCertificate, ownMachine } from './certificate-maker.js';
-import type { Credentials } from './certificate-maker.js';
+import { makeAuthority, makeNodeCertificate, ownMachine, type Credentials } from './certificate-maker.js';
 
 /** Validity of the authority in days. Longer than machines usually last. */
 export const authorityDays = 3_650;

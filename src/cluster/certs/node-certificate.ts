@@ -1,6 +1,5 @@
 // The certificates of managed nodes. The library that creates them takes long to load, and most starts do not need it.
-import { X509Certificate, createHash, createPublicKey, randomBytes } from 'node:crypto';
-import type { KeyObject } from 'node:crypto';
+import { X509Certificate, createHash, createPublicKey, randomBytes, type KeyObject } from 'node:crypto';
 import { isIP } from 'node:net';
 import { day } from '../../platform/time/durations.js';
 import type { Credentials } from './certificate-maker.js';

@@ -10,8 +10,8 @@ import {
   makeClusterAuthority,
   namesHost,
   signNodeKey,
+  type NodeSubject,
 } from './node-certificate.js';
-import type { NodeSubject } from './node-certificate.js';
 import { isTrusted } from './node-credentials.js';
 import { pkiFiles } from './pki-files.js';
 

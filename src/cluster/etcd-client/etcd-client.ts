@@ -7,13 +7,11 @@ import type {
   MessageShape,
 } from '@bufbuild/protobuf';
 import { decodeBinary, encodeBinary } from '../../platform/protobuf/binary.js';
-import { Cluster, KV, Maintenance, Watch } from './api/etcdserverpb/rpc_pb.js';
-import type { WatchCreateRequestSchema } from './api/etcdserverpb/rpc_pb.js';
+import { Cluster, KV, Maintenance, Watch, type WatchCreateRequestSchema } from './api/etcdserverpb/rpc_pb.js';
 import { EtcdError } from './etcd-error.js';
 import type { CallListener, CallRequest, MemberCall } from './member-call.js';
 import { MemberConnection } from './member-connection.js';
-import { decodeWatchResponse } from './watch-response.js';
-import type { WatchResponse } from './watch-response.js';
+import { decodeWatchResponse, type WatchResponse } from './watch-response.js';
 
 export type EtcdRequestOptions = {
   /** Milliseconds after which the call is cancelled. Its outcome is unknown then. */

@@ -1,5 +1,4 @@
-import { EtcdError } from './etcd-error.js';
-import type { EtcdErrorCode } from './etcd-error.js';
+import { EtcdError, type EtcdErrorCode } from './etcd-error.js';
 
 // Most of etcd's errors differ only in their text (api/v3rpc/rpctypes/error.go). This table only has texts
 // that etcd sends before it proposes the request, or when applying it had no effect. The exception is

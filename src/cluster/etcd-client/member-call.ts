@@ -1,9 +1,12 @@
-import { constants } from 'node:http2';
-import type { ClientHttp2Session, ClientHttp2Stream, IncomingHttpHeaders } from 'node:http2';
+import {
+  constants,
+  type ClientHttp2Session,
+  type ClientHttp2Stream,
+  type IncomingHttpHeaders,
+} from 'node:http2';
 import { unescape } from 'node:querystring';
 import { afterReceiving } from '../../platform/http2/after-receiving.js';
-import { EtcdError } from './etcd-error.js';
-import type { EtcdErrorCode } from './etcd-error.js';
+import { EtcdError, type EtcdErrorCode } from './etcd-error.js';
 import { toEtcdError } from './grpc-error.js';
 import { FrameReader, toFrame } from './grpc-frames.js';
 

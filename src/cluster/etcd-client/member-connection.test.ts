@@ -1,6 +1,10 @@
 import { once } from 'node:events';
-import { createServer } from 'node:http2';
-import type { ClientHttp2Session, ClientHttp2Stream, ServerHttp2Session } from 'node:http2';
+import {
+  createServer,
+  type ClientHttp2Session,
+  type ClientHttp2Stream,
+  type ServerHttp2Session,
+} from 'node:http2';
 import type { AddressInfo } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
 import { toFrame } from './grpc-frames.js';

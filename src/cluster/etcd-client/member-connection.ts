@@ -1,9 +1,7 @@
-import { connect } from 'node:http2';
-import type { ClientHttp2Session } from 'node:http2';
+import { connect, type ClientHttp2Session } from 'node:http2';
 import { createConnection } from 'node:net';
 import { afterReceiving } from '../../platform/http2/after-receiving.js';
-import { MemberCall } from './member-call.js';
-import type { CallListener, CallRequest } from './member-call.js';
+import { MemberCall, type CallListener, type CallRequest } from './member-call.js';
 
 /** Milliseconds between pings while calls run, and for the response. etcd refuses more frequent ones. */
 const [pingInterval, pingTimeout] = [10_000, 5_000];

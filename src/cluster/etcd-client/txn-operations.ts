@@ -1,6 +1,10 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
-import { Compare_CompareResult, Compare_CompareTarget } from './api/etcdserverpb/rpc_pb.js';
-import type { CompareSchema, RequestOpSchema } from './api/etcdserverpb/rpc_pb.js';
+import {
+  Compare_CompareResult,
+  Compare_CompareTarget,
+  type CompareSchema,
+  type RequestOpSchema,
+} from './api/etcdserverpb/rpc_pb.js';
 import { prefixRange } from './prefix-range.js';
 
 export type TxnCompare = MessageInitShape<typeof CompareSchema>;

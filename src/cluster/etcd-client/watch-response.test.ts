@@ -1,5 +1,4 @@
-import { create, toBinary } from '@bufbuild/protobuf';
-import type { MessageInitShape } from '@bufbuild/protobuf';
+import { create, toBinary, type MessageInitShape } from '@bufbuild/protobuf';
 import { describe, expect, it } from 'vitest';
 import { WatchResponseSchema } from './api/etcdserverpb/rpc_pb.js';
 import { Event_EventType } from './api/mvccpb/kv_pb.js';

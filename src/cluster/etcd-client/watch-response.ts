@@ -1,8 +1,7 @@
 import { decodeBinary } from '../../platform/protobuf/binary.js';
 import { WatchResponseSchema } from './api/etcdserverpb/rpc_pb.js';
 import { Event_EventType } from './api/mvccpb/kv_pb.js';
-import { toHeader } from './response-header.js';
-import type { ResponseHeader } from './response-header.js';
+import { toHeader, type ResponseHeader } from './response-header.js';
 
 /** A key that was written or deleted at a revision. */
 export type WatchEvent = {

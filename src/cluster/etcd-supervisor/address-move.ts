@@ -1,5 +1,4 @@
-import { Job } from '../../platform/jobs/job.js';
-import type { JobObserver } from '../../platform/jobs/job.js';
+import { Job, type JobObserver } from '../../platform/jobs/job.js';
 import type { EtcdClient } from '../etcd-client/etcd-client.js';
 import type { AddressBook } from '../names/address-book.js';
 import {
@@ -9,16 +8,13 @@ import {
   recoverAdvice,
   stillRuns,
   superseded,
+  type AddressCheckOptions,
 } from './address-check.js';
-import type { AddressCheckOptions } from './address-check.js';
 import type { EngineError } from './engine-error.js';
 import { handOver } from './leadership.js';
-import { leadsTo } from './listen-address.js';
-import type { ListenAddress } from './listen-address.js';
-import { memberStatus } from './member-status.js';
-import type { SharedStatus } from './member-status.js';
-import { addressOf } from './peer-client.js';
-import type { PeerClient, PeerMember } from './peer-client.js';
+import { leadsTo, type ListenAddress } from './listen-address.js';
+import { memberStatus, type SharedStatus } from './member-status.js';
+import { addressOf, type PeerClient, type PeerMember } from './peer-client.js';
 
 export type AddressMoveOptions = AddressCheckOptions & {
   readonly client: PeerClient;

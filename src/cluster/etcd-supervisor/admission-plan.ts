@@ -1,11 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { EngineError } from './engine-error.js';
-import { peersOf, planToResume } from './formation.js';
-import type { StartPlan } from './formation.js';
+import { peersOf, planToResume, type StartPlan } from './formation.js';
 import type { NodeFolder } from './node-folder.js';
 import type { PeerClient } from './peer-client.js';
-import { describeDifference } from './peers.js';
-import type { Peers } from './peers.js';
+import { describeDifference, type Peers } from './peers.js';
 
 /** Waits until one of `nodes` has made this node a learner, and returns the members. Can be repeated. */
 export type RequestAdmission = (nodes: readonly string[], signal: AbortSignal) => Promise<Peers>;

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
 import { baseRelease, currentRelease } from '../../platform/tools/etcd-release.js';
-import { chooseEtcd, flawOf } from './choose-etcd.js';
-import type { Surroundings } from './choose-etcd.js';
+import { chooseEtcd, flawOf, type Surroundings } from './choose-etcd.js';
 
 const choose = (versions: readonly string[], around: Partial<Surroundings> = {}) => {
   const programs = versions.map((version) => ({ path: '/etcd', version }));

@@ -11,8 +11,7 @@ import {
   safeLeaderRemoval,
   wholeWatches,
 } from './etcd-version.js';
-import { install } from './find-etcd.js';
-import type { EtcdProgram } from './find-etcd.js';
+import { install, type EtcdProgram } from './find-etcd.js';
 
 /** What decides which etcd program may run a node's member. */
 export type Surroundings = {

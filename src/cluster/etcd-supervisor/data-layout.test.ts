@@ -2,8 +2,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { temporaryFolder } from '../../../test/testkit/temporary-folder.js';
-import { checkDataLayout } from './data-layout.js';
-import type { DataLayout } from './data-layout.js';
+import { checkDataLayout, type DataLayout } from './data-layout.js';
 
 const peers = { node1: 'a:1', node2: 'b:1', node3: 'c:1' };
 const node1 = { nodeId: 'node1', peers };

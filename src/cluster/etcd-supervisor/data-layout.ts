@@ -2,8 +2,7 @@ import { basename, dirname, join } from 'node:path';
 import { FolderError } from '../../platform/folder/folder-error.js';
 import { MarkedFolder, conversionFormat, singleServerFormat } from '../../platform/folder/marked-folder.js';
 import { listFolder } from '../../platform/folder/system-entries.js';
-import { NodeFolder } from './node-folder.js';
-import type { FolderRecord } from './node-folder.js';
+import { NodeFolder, type FolderRecord } from './node-folder.js';
 import type { Peers } from './peers.js';
 
 // A single server keeps its data in `server_data`, a node in a subfolder with its id. A configuration that misses

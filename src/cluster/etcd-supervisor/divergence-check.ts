@@ -1,13 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Job } from '../../platform/jobs/job.js';
-import type { JobObserver } from '../../platform/jobs/job.js';
+import { Job, type JobObserver } from '../../platform/jobs/job.js';
 import type { EtcdClient } from '../etcd-client/etcd-client.js';
 import { EtcdError } from '../etcd-client/etcd-error.js';
 import type { Compactions } from './compactions.js';
 import type { EngineLogger } from './engine-logger.js';
 import { comparableHashes, has, parseVersion } from './etcd-version.js';
-import { addressOf } from './peer-client.js';
-import type { PeerClient, PeerHash } from './peer-client.js';
+import { addressOf, type PeerClient, type PeerHash } from './peer-client.js';
 
 /** Milliseconds for computing a hash of all keys, and by which the leader is asked later, because its writes wait meanwhile. */
 const hashDeadline = 60_000;

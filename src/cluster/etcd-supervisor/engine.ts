@@ -4,14 +4,12 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { JobObserver } from '../../platform/jobs/job.js';
 import { errorMessage } from '../../platform/text/error-message.js';
 import { EtcdClient } from '../etcd-client/etcd-client.js';
-import { readSyncTotals } from '../etcd-client/sync-totals.js';
-import type { SyncTotals } from '../etcd-client/sync-totals.js';
+import { readSyncTotals, type SyncTotals } from '../etcd-client/sync-totals.js';
 import { AddressBook } from '../names/address-book.js';
 import { NameFallback } from '../names/name-fallback.js';
 import { addressLost, awaitSafeStart, checkAddresses } from './address-check.js';
 import { AddressMove } from './address-move.js';
-import { planToJoin } from './admission-plan.js';
-import type { RequestAdmission } from './admission-plan.js';
+import { planToJoin, type RequestAdmission } from './admission-plan.js';
 import { chooseEtcd } from './choose-etcd.js';
 import { Compactions } from './compactions.js';
 import type { DataGuard } from './data-guard.js';
@@ -20,30 +18,28 @@ import { DivergenceCheck } from './divergence-check.js';
 import { refuseEarlierCluster } from './earlier-cluster.js';
 import { EngineError } from './engine-error.js';
 import type { EngineLogger } from './engine-logger.js';
-import { findEtcd, takenFlags } from './find-etcd.js';
-import type { EtcdProgram } from './find-etcd.js';
-import { isPlain, planToBegin, planToResume, peersOf } from './formation.js';
-import type { FormationTiming, StartPlan } from './formation.js';
+import { findEtcd, takenFlags, type EtcdProgram } from './find-etcd.js';
+import {
+  isPlain,
+  planToBegin,
+  planToResume,
+  peersOf,
+  type FormationTiming,
+  type StartPlan,
+} from './formation.js';
 import { handOver } from './leadership.js';
-import { isForeign, ownAddress, raftListenAddress } from './listen-address.js';
-import type { ListenAddress } from './listen-address.js';
-import { Maintenance } from './maintenance.js';
-import type { MaintenanceTiming } from './maintenance.js';
-import { defaultTuning, memberFlags } from './member-flags.js';
-import type { MemberTuning } from './member-flags.js';
-import { SharedStatus } from './member-status.js';
-import type { MemberStatus } from './member-status.js';
-import { Member, removed } from './member.js';
-import type { MemberState, MemberTiming } from './member.js';
+import { isForeign, ownAddress, raftListenAddress, type ListenAddress } from './listen-address.js';
+import { Maintenance, type MaintenanceTiming } from './maintenance.js';
+import { defaultTuning, memberFlags, type MemberTuning } from './member-flags.js';
+import { SharedStatus, type MemberStatus } from './member-status.js';
+import { Member, removed, type MemberState, type MemberTiming } from './member.js';
 import { MembershipReconciler } from './membership-reconciler.js';
 import { Membership } from './membership.js';
 import { NodeFolder } from './node-folder.js';
 import { flagsWithoutDns, optionalFlags } from './optional-flags.js';
 import { endOrphans } from './orphan.js';
-import { openTransport, PeerClient } from './peer-client.js';
-import type { PeerTls, PeerTransport } from './peer-client.js';
-import { describeDifference, findPeersProblem, parseAddress } from './peers.js';
-import type { Peers } from './peers.js';
+import { openTransport, PeerClient, type PeerTls, type PeerTransport } from './peer-client.js';
+import { describeDifference, findPeersProblem, parseAddress, type Peers } from './peers.js';
 import { isOf, isRemoved } from './removal-check.js';
 import { SocketAddress } from './socket-address.js';
 import { TlsMove } from './tls-move.js';

@@ -2,10 +2,14 @@ import { createHash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { EngineError, dataLost } from './engine-error.js';
 import type { EngineLogger } from './engine-logger.js';
-import { formingPath } from './peer-client.js';
-import type { ClusterView, FormingNode, PeerClient, PeerTransport } from './peer-client.js';
-import { describeDifference } from './peers.js';
-import type { Address, Peers } from './peers.js';
+import {
+  formingPath,
+  type ClusterView,
+  type FormingNode,
+  type PeerClient,
+  type PeerTransport,
+} from './peer-client.js';
+import { describeDifference, type Address, type Peers } from './peers.js';
 import { listenOnRaftPort } from './raft-port-listener.js';
 
 /** How etcd starts a member without data. etcd ignores it if the member has data. */

@@ -1,7 +1,6 @@
 import type { EtcdClient } from '../etcd-client/etcd-client.js';
 import { memberStatus } from './member-status.js';
-import { addressOf } from './peer-client.js';
-import type { PeerClient } from './peer-client.js';
+import { addressOf, type PeerClient } from './peer-client.js';
 
 /**
  * If this member is the leader, hands leadership over to another member that is up, so that the cluster

@@ -1,8 +1,7 @@
 import { isIP } from 'node:net';
 import { expect, it } from 'vitest';
 import { FakeDns } from '../../../test/testkit/network/fake-dns.js';
-import { raftListenAddress } from './listen-address.js';
-import type { ListenOptions, Resolver } from './listen-address.js';
+import { raftListenAddress, type ListenOptions, type Resolver } from './listen-address.js';
 
 const hostsFile: Readonly<Record<string, string>> = {
   localhost: '127.0.0.1',

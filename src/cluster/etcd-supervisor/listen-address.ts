@@ -3,12 +3,10 @@ import { lookup } from 'node:dns/promises';
 import { once } from 'node:events';
 import { BlockList, isIP } from 'node:net';
 import { hostname } from 'node:os';
-import { needsDns } from '../names/address-book.js';
-import type { AddressBook } from '../names/address-book.js';
+import { needsDns, type AddressBook } from '../names/address-book.js';
 import { EngineError } from './engine-error.js';
 import type { PeerTls } from './peer-client.js';
-import { formatAddress, parseAddress } from './peers.js';
-import type { Address, Peers } from './peers.js';
+import { formatAddress, parseAddress, type Address, type Peers } from './peers.js';
 
 export type ListenOptions = {
   readonly nodeId: string;

@@ -3,8 +3,7 @@ import { eventually } from '../../../harness/deadline.js';
 import type { EtcdClient } from '../etcd-client/etcd-client.js';
 import { EtcdError } from '../etcd-client/etcd-error.js';
 import { Compactions } from './compactions.js';
-import { Maintenance } from './maintenance.js';
-import type { MaintenanceTiming } from './maintenance.js';
+import { Maintenance, type MaintenanceTiming } from './maintenance.js';
 import { PeerClient } from './peer-client.js';
 
 /** Of a member that does not answer, unless there is a `client`. */

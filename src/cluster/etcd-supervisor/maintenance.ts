@@ -1,5 +1,4 @@
-import { Job } from '../../platform/jobs/job.js';
-import type { JobObserver } from '../../platform/jobs/job.js';
+import { Job, type JobObserver } from '../../platform/jobs/job.js';
 import { backOffDelay } from '../../platform/retry/back-off.js';
 import { AlarmRequest_AlarmAction, AlarmType } from '../etcd-client/api/etcdserverpb/rpc_pb.js';
 import type { EtcdClient } from '../etcd-client/etcd-client.js';
@@ -9,10 +8,8 @@ import { DefragmentationLock } from './defragmentation-lock.js';
 import type { EngineLogger } from './engine-logger.js';
 import { HistoryHolds } from './history-holds.js';
 import { handOver } from './leadership.js';
-import { memberStatus } from './member-status.js';
-import type { MemberStatus, SharedStatus } from './member-status.js';
-import { addressOf } from './peer-client.js';
-import type { PeerClient } from './peer-client.js';
+import { memberStatus, type MemberStatus, type SharedStatus } from './member-status.js';
+import { addressOf, type PeerClient } from './peer-client.js';
 import {
   defragmentationPays,
   hasRoomToDelete,
@@ -20,8 +17,8 @@ import {
   isTight,
   reserveUsed,
   spaceStatus,
+  type SpaceStatus,
 } from './space.js';
-import type { SpaceStatus } from './space.js';
 
 /** All in milliseconds. */
 export type MaintenanceTiming = {

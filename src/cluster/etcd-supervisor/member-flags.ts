@@ -1,8 +1,7 @@
 import { resolve } from 'node:path';
 import { memberLimits } from '../etcd-client/member-limits.js';
 import type { StartPlan } from './formation.js';
-import { ownAddress } from './listen-address.js';
-import type { ListenAddress } from './listen-address.js';
+import { ownAddress, type ListenAddress } from './listen-address.js';
 import type { PeerTls } from './peer-client.js';
 import { formatAddress } from './peers.js';
 import { clientUrl } from './socket-address.js';

@@ -11,8 +11,7 @@ import { dataLost, portTaken, EngineError } from './engine-error.js';
 import type { EngineLogger } from './engine-logger.js';
 import { discardDamaged } from './made-certificate.js';
 import { etcdFolder } from './member-flags.js';
-import { describeExit, MemberProcess } from './member-process.js';
-import type { MemberExit } from './member-process.js';
+import { describeExit, MemberProcess, type MemberExit } from './member-process.js';
 import { socketName } from './socket-address.js';
 
 /**

@@ -1,5 +1,4 @@
-import { Job } from '../../platform/jobs/job.js';
-import type { JobObserver } from '../../platform/jobs/job.js';
+import { Job, type JobObserver } from '../../platform/jobs/job.js';
 import type { EtcdClient } from '../etcd-client/etcd-client.js';
 import { RepairStore } from '../repair/repair-store.js';
 import type { AddressMove } from './address-move.js';
@@ -7,8 +6,7 @@ import type { EngineLogger } from './engine-logger.js';
 import type { SharedStatus } from './member-status.js';
 import type { ClusterMember, Membership } from './membership.js';
 import type { FolderRecord, NodeFolder } from './node-folder.js';
-import { describeDifference } from './peers.js';
-import type { Peers } from './peers.js';
+import { describeDifference, type Peers } from './peers.js';
 import type { TlsMove } from './tls-move.js';
 
 export type MembershipReconcilerOptions = {

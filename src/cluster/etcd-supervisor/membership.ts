@@ -7,8 +7,7 @@ import { EngineError } from './engine-error.js';
 import { addsBesideDead, has } from './etcd-version.js';
 import { isPlain } from './formation.js';
 import { handOver } from './leadership.js';
-import { addressOf } from './peer-client.js';
-import type { PeerClient } from './peer-client.js';
+import { addressOf, type PeerClient } from './peer-client.js';
 import { isNodeId, nodeIdProblem, parseAddress } from './peers.js';
 import { isRemoved } from './removal-check.js';
 

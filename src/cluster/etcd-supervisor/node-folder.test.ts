@@ -2,8 +2,7 @@ import { mkdir, readFile, readdir, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { temporaryFolder } from '../../../test/testkit/temporary-folder.js';
-import { NodeFolder } from './node-folder.js';
-import type { OpenNodeFolderOptions } from './node-folder.js';
+import { NodeFolder, type OpenNodeFolderOptions } from './node-folder.js';
 
 const peers = { node1: 'localhost:1', node2: 'localhost:2', node3: 'localhost:3' };
 const moved = { ...peers, node3: 'localhost:33' };

@@ -2,12 +2,10 @@ import { readFile, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { FolderError } from '../../platform/folder/folder-error.js';
-import { MarkedFolder, markerName } from '../../platform/folder/marked-folder.js';
-import type { FolderKind } from '../../platform/folder/marked-folder.js';
+import { MarkedFolder, markerName, type FolderKind } from '../../platform/folder/marked-folder.js';
 import { EngineError } from './engine-error.js';
 import { etcdFolder } from './member-flags.js';
-import { describeDifference } from './peers.js';
-import type { Peers } from './peers.js';
+import { describeDifference, type Peers } from './peers.js';
 
 /** How a managed node came to its cluster. `pin`: that of its token. `nodes`: the peer ports that can admit it. */
 export type NodeOrigin =

@@ -1,10 +1,8 @@
 import { once } from 'node:events';
-import { request as httpRequest } from 'node:http';
-import type { IncomingMessage } from 'node:http';
+import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { request as httpsRequest } from 'node:https';
 import { readFile } from 'node:fs/promises';
-import { connect } from 'node:net';
-import type { LookupFunction } from 'node:net';
+import { connect, type LookupFunction } from 'node:net';
 import { createSecureContext } from 'node:tls';
 import { BinaryWriter, WireType } from '@bufbuild/protobuf/wire';
 import { z } from 'zod';
@@ -12,8 +10,7 @@ import { isOutOfDescriptors } from '../../platform/file-descriptors.js';
 import { timeoutSignal } from '../../platform/jobs/timeout-signal.js';
 import { damageSchema } from '../repair/repair-record.js';
 import type { MemberStatus } from './member-status.js';
-import { parseAddress } from './peers.js';
-import type { Address, Peers } from './peers.js';
+import { parseAddress, type Address, type Peers } from './peers.js';
 
 /** PEM files for mutual TLS between the members. */
 export type PeerTls = {

@@ -1,10 +1,8 @@
-import { createServer as createHttpServer } from 'node:http';
-import type { RequestListener } from 'node:http';
+import { createServer as createHttpServer, type RequestListener } from 'node:http';
 import { createServer as createHttpsServer } from 'node:https';
 import { EngineError, portTaken } from './engine-error.js';
 import type { PeerTransport } from './peer-client.js';
-import { formatAddress } from './peers.js';
-import type { Address } from './peers.js';
+import { formatAddress, type Address } from './peers.js';
 
 const bodyLimit = 16_384;
 

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
 import type { MemberStatus } from './member-status.js';
-import { defragmentationPays, isRelieved, reserveUsed, spaceStatus } from './space.js';
-import type { SpaceLevel } from './space.js';
+import { defragmentationPays, isRelieved, reserveUsed, spaceStatus, type SpaceLevel } from './space.js';
 
 const quota = 1_000 * 1_048_576;
 const day = 24 * 3_600_000;

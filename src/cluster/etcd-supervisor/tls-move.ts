@@ -3,8 +3,7 @@ import type { EtcdClient } from '../etcd-client/etcd-client.js';
 import type { EngineLogger } from './engine-logger.js';
 import { isPlain } from './formation.js';
 import type { NodeFolder } from './node-folder.js';
-import { addressOf } from './peer-client.js';
-import type { PeerClient } from './peer-client.js';
+import { addressOf, type PeerClient } from './peer-client.js';
 
 export type TlsMoveOptions = {
   readonly client: EtcdClient;

@@ -7,10 +7,16 @@ import { errorMessage } from '../../platform/text/error-message.js';
 import { ownerLinkText } from '../../platform/text/owner-link-text.js';
 import { CertificateFolder, authorityDays } from '../certs/certificate-folder.js';
 import type { MemberStatus } from '../etcd-supervisor/member-status.js';
-import { PlanError, certificatesOf, configOf, raftCertificatesOf, webAddressOf } from './cluster-plan.js';
-import type { ClusterPlan, NodePlan } from './cluster-plan.js';
-import { countFaults, faultsLine, renderPage } from './cluster-table.js';
-import type { NodeRow } from './cluster-table.js';
+import {
+  PlanError,
+  certificatesOf,
+  configOf,
+  raftCertificatesOf,
+  webAddressOf,
+  type ClusterPlan,
+  type NodePlan,
+} from './cluster-plan.js';
+import { countFaults, faultsLine, renderPage, type NodeRow } from './cluster-table.js';
 import { NodeProcess } from './node-process.js';
 import { NodeView } from './node-view.js';
 

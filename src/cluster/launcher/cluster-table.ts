@@ -1,5 +1,4 @@
-import { webAddressOf } from './cluster-plan.js';
-import type { ClusterPlan, NodePlan } from './cluster-plan.js';
+import { webAddressOf, type ClusterPlan, type NodePlan } from './cluster-plan.js';
 
 export type NodeRow = {
   readonly node: NodePlan;

@@ -4,8 +4,7 @@ import { ProvideError } from '../../platform/tools/provide-etcd.js';
 import { CertificateError } from '../certs/certificate-folder.js';
 import { checkDataLayout } from '../etcd-supervisor/data-layout.js';
 import { ClusterError, ClusterLauncher } from './cluster-launcher.js';
-import { peersOf } from './cluster-plan.js';
-import type { ClusterPlan } from './cluster-plan.js';
+import { peersOf, type ClusterPlan } from './cluster-plan.js';
 import { ensureEtcd } from './ensure-etcd.js';
 import { ensureHeif } from './ensure-heif.js';
 

@@ -1,7 +1,6 @@
 import { join } from 'node:path';
 import { EtcdClient } from '../etcd-client/etcd-client.js';
-import { memberStatus } from '../etcd-supervisor/member-status.js';
-import type { MemberStatus } from '../etcd-supervisor/member-status.js';
+import { memberStatus, type MemberStatus } from '../etcd-supervisor/member-status.js';
 import { SocketAddress } from '../etcd-supervisor/socket-address.js';
 import type { ClusterPlan, NodePlan } from './cluster-plan.js';
 

@@ -1,11 +1,9 @@
 import { once } from 'node:events';
-import { createServer } from 'node:net';
-import type { AddressInfo } from 'node:net';
+import { createServer, type AddressInfo } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
 import { eventually } from '../../../harness/deadline.js';
 import { FakeDns } from '../../../test/testkit/network/fake-dns.js';
-import { NameFallback } from './name-fallback.js';
-import type { MemberRoute } from './name-fallback.js';
+import { NameFallback, type MemberRoute } from './name-fallback.js';
 
 /** Node a of a, b and c. `gone`: the nodes whose names DNS has lost when etcd starts. */
 async function start(...gone: string[]) {

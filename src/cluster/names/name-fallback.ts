@@ -3,10 +3,8 @@
 // both settings only at its start, so a change restarts it (docs/development/design/network.md#when-dns-fails).
 import { once } from 'node:events';
 import { connect } from 'node:net';
-import { Job } from '../../platform/jobs/job.js';
-import type { JobObserver } from '../../platform/jobs/job.js';
-import { needsDns } from './address-book.js';
-import type { AddressBook, NamesLogger } from './address-book.js';
+import { Job, type JobObserver } from '../../platform/jobs/job.js';
+import { needsDns, type AddressBook, type NamesLogger } from './address-book.js';
 import { SocksProxy } from './socks-proxy.js';
 
 /** All in milliseconds. */

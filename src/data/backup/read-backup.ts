@@ -5,8 +5,7 @@ import type { Key } from '../../storage/kv/store.js';
 import { readLines, truncated } from '../store-io/line-reader.js';
 import { MissingContent } from '../store-io/missing-content.js';
 import { TransferError, damaged } from '../store-io/transfer-error.js';
-import { backupParts, kindOf, recordOf } from './backup-kind.js';
-import type { BackupKind } from './backup-kind.js';
+import { backupParts, kindOf, recordOf, type BackupKind } from './backup-kind.js';
 import {
   backupBlock,
   backupEntry,
@@ -16,8 +15,9 @@ import {
   backupTrailer,
   backupVersion,
   versionWithoutFiles,
+  type BackupHeader,
+  type BackupTrailer,
 } from './backup-line.js';
-import type { BackupHeader, BackupTrailer } from './backup-line.js';
 import { BackupTally } from './backup-tally.js';
 import { RevocableRows } from './revocable-rows.js';
 

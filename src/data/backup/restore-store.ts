@@ -8,18 +8,14 @@ import type { BlobStore } from '../../storage/blobs/blob-store.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { KeyRange, Store } from '../../storage/kv/store.js';
 import { Commits } from '../store-io/commits.js';
-import { fillStore } from '../store-io/fill-store.js';
-import type { FillOutcome, Filling } from '../store-io/fill-store.js';
+import { fillStore, type FillOutcome, type Filling } from '../store-io/fill-store.js';
 import { IdempotentWriter } from '../store-io/idempotent-writer.js';
 import { inOrder } from '../store-io/in-order.js';
 import { restorePack } from '../store-io/pack-content.js';
-import { withRetries } from '../store-io/retry.js';
-import type { Wait } from '../store-io/retry.js';
+import { withRetries, type Wait } from '../store-io/retry.js';
 import { TransferError } from '../store-io/transfer-error.js';
-import { sessionsPart } from './backup-kind.js';
-import type { BackupPart } from './backup-kind.js';
-import { readBackup } from './read-backup.js';
-import type { BackupEntry, CheckedBackup } from './read-backup.js';
+import { sessionsPart, type BackupPart } from './backup-kind.js';
+import { readBackup, type BackupEntry, type CheckedBackup } from './read-backup.js';
 import { endedValue, mayEndLinks } from './revocable-rows.js';
 
 export type RestoreOptions = {

@@ -14,8 +14,13 @@ import { requireLost } from '../store-io/require-lost.js';
 import type { Wait } from '../store-io/retry.js';
 import { TransferError } from '../store-io/transfer-error.js';
 import { backupParts, kindOf } from './backup-kind.js';
-import { backupFormat, backupVersion, versionWithoutFiles } from './backup-line.js';
-import type { BackupHeader, BackupTrailer } from './backup-line.js';
+import {
+  backupFormat,
+  backupVersion,
+  versionWithoutFiles,
+  type BackupHeader,
+  type BackupTrailer,
+} from './backup-line.js';
 import { BackupTally } from './backup-tally.js';
 
 /** Number of entries per read. 500 messages have at most 8 MB. */

@@ -1,5 +1,4 @@
-import { importLimits } from '../../model/imports.js';
-import type { ImportTarget, ImportedPart } from '../../model/imports.js';
+import { importLimits, type ImportTarget, type ImportedPart } from '../../model/imports.js';
 import { maxNameLength, namePattern } from '../../model/limits.js';
 import { candidates } from './names.js';
 import { PlanError } from './people-plan.js';

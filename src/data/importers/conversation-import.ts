@@ -1,12 +1,20 @@
-import { fileNote } from '../../model/imports.js';
-import type { ImportTarget, ImportedAccount } from '../../model/imports.js';
+import { fileNote, type ImportTarget, type ImportedAccount } from '../../model/imports.js';
 import { mentionedIn } from '../../model/markup/mentions.js';
 import type { Accounts, ConversationPlan } from './conversation-plan.js';
 import { ConversationSender } from './conversation-sender.js';
 import type { FileTransfer } from './file-transfer.js';
 import { addLateFiles, notedName } from './late-files.js';
-import { countOf, keptReactions, most, partBytes, partsOf, someOf } from './message-parts.js';
-import type { Changed, Part, Reaction } from './message-parts.js';
+import {
+  countOf,
+  keptReactions,
+  most,
+  partBytes,
+  partsOf,
+  someOf,
+  type Changed,
+  type Part,
+  type Reaction,
+} from './message-parts.js';
 import type { RemoteLog } from './remote-log.js';
 import { idOf } from './seq-table.js';
 import type { Omissions } from './source/omissions.js';

@@ -1,6 +1,5 @@
-import type { MarkupNode } from '../../model/markup/markup-node.js';
 import { nodesOfLine } from '../../model/markup/parse-markup.js';
-import { shownText } from '../../model/markup/markup-node.js';
+import { shownText, type MarkupNode } from '../../model/markup/markup-node.js';
 import type { ImportPlace, PersonOutcome } from '../../model/imports.js';
 import { maxTitle, maxTopic } from '../../model/limits.js';
 import type { ChannelPlan } from './channel-plan.js';

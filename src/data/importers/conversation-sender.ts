@@ -1,9 +1,7 @@
-import { importLimits } from '../../model/imports.js';
-import type { ImportTarget } from '../../model/imports.js';
+import { importLimits, type ImportTarget } from '../../model/imports.js';
 import type { ConversationPlan } from './conversation-plan.js';
 import { MessageBatch, sendSplitting } from './message-batch.js';
-import { countOf, most, someOf } from './message-parts.js';
-import type { Part, Reaction } from './message-parts.js';
+import { countOf, most, someOf, type Part, type Reaction } from './message-parts.js';
 import { PlanError } from './people-plan.js';
 import { RemoteLog } from './remote-log.js';
 import { idOf } from './seq-table.js';

@@ -3,22 +3,23 @@ import { shortcodeOf } from '../../model/custom-emoji.js';
 import type { ImportTarget } from '../../model/imports.js';
 import { maxMembers } from '../../model/limits.js';
 import { loadEmojiNames } from '../../model/slack/emoji-names.js';
-import { planChannels } from './channel-plan.js';
-import type { ChannelChoices, TakenName } from './channel-plan.js';
-import { ConversationImport } from './conversation-import.js';
-import type { ImportDependencies, Outcome } from './conversation-import.js';
-import { planConversation } from './conversation-plan.js';
-import type { Accounts, ConversationPlan } from './conversation-plan.js';
+import { planChannels, type ChannelChoices, type TakenName } from './channel-plan.js';
+import { ConversationImport, type ImportDependencies, type Outcome } from './conversation-import.js';
+import { planConversation, type Accounts, type ConversationPlan } from './conversation-plan.js';
 import { importEmoji } from './emoji-import.js';
-import { FileTransfer } from './file-transfer.js';
-import type { FileOptions } from './file-transfer.js';
-import { PlanError, createPeople, isUndecided, planPeople } from './people-plan.js';
-import type { PlannedPerson, Sayings } from './people-plan.js';
+import { FileTransfer, type FileOptions } from './file-transfer.js';
+import {
+  PlanError,
+  createPeople,
+  isUndecided,
+  planPeople,
+  type PlannedPerson,
+  type Sayings,
+} from './people-plan.js';
 import type { ReadSource } from './read-source.js';
 import { findRenames } from './renamed-people.js';
 import { noteShortened } from './shortened-texts.js';
-import { Omissions } from './source/omissions.js';
-import type { Omission } from './source/omissions.js';
+import { Omissions, type Omission } from './source/omissions.js';
 import { formerKeysOf, storedChatKeys } from './stored-history.js';
 import type { Tally } from './tally.js';
 

@@ -1,7 +1,6 @@
 import { parseEmoji, parseReaction } from '../../model/emoji.js';
 import { maxFiles } from '../../model/file-name.js';
-import { importLimits } from '../../model/imports.js';
-import type { ImportedAccount } from '../../model/imports.js';
+import { importLimits, type ImportedAccount } from '../../model/imports.js';
 import { maxTextBytes } from '../../model/limits.js';
 import type { EmojiNames } from '../../model/slack/emoji-names.js';
 import { divideText } from './divide-text.js';

@@ -1,16 +1,15 @@
-import { importLimits } from '../../model/imports.js';
-import type {
-  ChangesOutcome,
-  ImportChanges,
-  ImportPlace,
-  ImportTarget,
-  ImportedAccount,
-  ImportedExtras,
-  ImportedMessage,
-  MessagesOutcome,
+import {
+  importLimits,
+  type ChangesOutcome,
+  type ImportChanges,
+  type ImportPlace,
+  type ImportTarget,
+  type ImportedAccount,
+  type ImportedExtras,
+  type ImportedMessage,
+  type MessagesOutcome,
 } from '../../model/imports.js';
-import { countOf, someOf } from './message-parts.js';
-import type { Changed, Part, Reaction } from './message-parts.js';
+import { countOf, someOf, type Changed, type Part, type Reaction } from './message-parts.js';
 import { SeqTable } from './seq-table.js';
 
 type Extras = Pick<ImportedExtras, 'reactions' | 'files' | 'pinned'> & {

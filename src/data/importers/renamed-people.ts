@@ -1,10 +1,13 @@
 // Mattermost's export has no ids: people, messages and chats are known by usernames, of which the server stores only
 // hashes. A renamed person's account is found by the mail address or by --same. The former name is guessed from that
 // account's name, or given with --renamed, and the server confirms it. Messages and chats keep the keys of that name.
-import { importLimits } from '../../model/imports.js';
-import type { ImportTarget, ImportedAccount, PersonOutcome } from '../../model/imports.js';
-import { PlanError } from './people-plan.js';
-import type { PlannedPerson, Sayings } from './people-plan.js';
+import {
+  importLimits,
+  type ImportTarget,
+  type ImportedAccount,
+  type PersonOutcome,
+} from '../../model/imports.js';
+import { PlanError, type PlannedPerson, type Sayings } from './people-plan.js';
 import type { ReadSource } from './read-source.js';
 import type { FormerKeys } from './source/source.js';
 import { matchHistory } from './stored-history.js';

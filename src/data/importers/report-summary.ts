@@ -7,11 +7,16 @@ import type {
   PersonRemark,
 } from '../../model/importing/import-job.js';
 import type { ConversationReport, ImportReport } from './import-history.js';
-import { isUndecided } from './people-plan.js';
-import type { PlannedPerson } from './people-plan.js';
+import { isUndecided, type PlannedPerson } from './people-plan.js';
 import { addName, whyOmitted } from './source/omissions.js';
-import { countedKinds, whyConversationLeftOut, whyLeftOut } from './tally.js';
-import type { Count, Counted, LeftOut } from './tally.js';
+import {
+  countedKinds,
+  whyConversationLeftOut,
+  whyLeftOut,
+  type Count,
+  type Counted,
+  type LeftOut,
+} from './tally.js';
 
 /** Conversations that a job's report lists, and places for one reason. */
 const maxListed = 5_000;

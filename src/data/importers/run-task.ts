@@ -1,8 +1,7 @@
 import type { ImportChoices, ImportFailure } from '../../model/importing/import-job.js';
 import type { ImporterLink, ImporterOutcome, ImporterTask } from '../../model/importing/importer.js';
 import { errorMessage } from '../../platform/text/error-message.js';
-import { slackFiles } from './file-transfer.js';
-import type { FileOptions } from './file-transfer.js';
+import { slackFiles, type FileOptions } from './file-transfer.js';
 import { importHistory } from './import-history.js';
 import { SpoolError } from './message-spool.js';
 import { PlanError } from './people-plan.js';

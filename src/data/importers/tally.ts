@@ -1,6 +1,5 @@
 import { dateText } from '../../model/slack/mrkdwn.js';
-import { addName } from './source/omissions.js';
-import type { Named } from './source/omissions.js';
+import { addName, type Named } from './source/omissions.js';
 import type { SourceMessage } from './source/source.js';
 
 export const countedKinds = ['messages', 'reactions', 'files', 'pins', 'members'] as const;

@@ -1,5 +1,4 @@
-import { Decrypter, Encrypter } from 'age-encryption';
-import type { Stanza } from 'age-encryption';
+import { Decrypter, Encrypter, type Stanza } from 'age-encryption';
 import { slices } from './bytes.js';
 import { RepositoryError } from './repository-error.js';
 

@@ -1,7 +1,6 @@
 import { withPeriod } from '../../platform/text/with-period.js';
 import { parseManifestPath, timeOfName } from './layout.js';
-import { readSummary } from './manifest.js';
-import type { SnapshotInfo } from './manifest.js';
+import { readSummary, type SnapshotInfo } from './manifest.js';
 import { RepositoryError, isUnreadable } from './repository-error.js';
 import { currentSnapshots } from './series.js';
 import type { Target } from './target.js';

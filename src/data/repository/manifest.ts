@@ -3,8 +3,7 @@ import { z } from 'zod';
 import { backupTrailer } from '../backup/backup-line.js';
 import { parseJson, sha256 } from './bytes.js';
 import { manifestPath, parseManifestPath, parseObjectPath } from './layout.js';
-import { RepositoryError } from './repository-error.js';
-import type { RepositoryErrorCode } from './repository-error.js';
+import { RepositoryError, type RepositoryErrorCode } from './repository-error.js';
 import type { Target } from './target.js';
 
 const format = 'holdfast-snapshot';

@@ -1,8 +1,7 @@
 import { encryptStream } from './age-file.js';
 import { concat, sha256, slices } from './bytes.js';
 import { objectPath } from './layout.js';
-import { maxFileBytes } from './manifest.js';
-import type { ObjectKind, StoredObject } from './manifest.js';
+import { maxFileBytes, type ObjectKind, type StoredObject } from './manifest.js';
 import { RepositoryError } from './repository-error.js';
 import type { ReusableObjects } from './reusable-objects.js';
 import type { Run } from './run-marker.js';

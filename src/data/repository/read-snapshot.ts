@@ -5,15 +5,18 @@ import { newestSchema } from '../../chat/store-access/schema.js';
 import { blockBytes } from '../../storage/blobs/blob-store.js';
 import { backupParts, kindOf } from '../backup/backup-kind.js';
 import { backupVersion } from '../backup/backup-line.js';
-import { BackupTally } from '../backup/backup-tally.js';
-import type { Tallied } from '../backup/backup-tally.js';
+import { BackupTally, type Tallied } from '../backup/backup-tally.js';
 import { decryptWith, newDecrypter } from './age-file.js';
 import { base64, concat, parseJson, slices } from './bytes.js';
-import { hashOfObjects, readManifest } from './manifest.js';
-import type { Manifest, ObjectKind, StoredObject } from './manifest.js';
+import {
+  hashOfObjects,
+  readManifest,
+  type Manifest,
+  type ObjectKind,
+  type StoredObject,
+} from './manifest.js';
 import { RepositoryError } from './repository-error.js';
-import { parseSegment } from './segment.js';
-import type { SegmentLine } from './segment.js';
+import { parseSegment, type SegmentLine } from './segment.js';
 import type { Target } from './target.js';
 import { readObject } from './verify-snapshot.js';
 import type { Lane } from './watermark.js';

@@ -1,6 +1,5 @@
 import { blockBytes } from '../../storage/blobs/blob-store.js';
-import { readManifest } from './manifest.js';
-import type { Manifest, SnapshotInfo, StoredObject } from './manifest.js';
+import { readManifest, type Manifest, type SnapshotInfo, type StoredObject } from './manifest.js';
 import { RepositoryError, isUnreadable } from './repository-error.js';
 import type { Target } from './target.js';
 import { TaskPool } from './task-pool.js';

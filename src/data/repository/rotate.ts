@@ -3,13 +3,10 @@
 import { day } from '../../platform/time/durations.js';
 import { manifestPath, parseManifestPath, parseObjectPath, seriesOf, timeOfName } from './layout.js';
 import { manifestNames } from './list-snapshots.js';
-import { readManifest } from './manifest.js';
-import type { Manifest, SnapshotInfo } from './manifest.js';
+import { readManifest, type Manifest, type SnapshotInfo } from './manifest.js';
 import { RefusedDelete, RepositoryError, isUnreadable } from './repository-error.js';
-import { retained, spanOf } from './retention.js';
-import type { Retention } from './retention.js';
-import { isFinal, listMarkers, liveRuns, putMarker } from './run-marker.js';
-import type { RunMarker } from './run-marker.js';
+import { retained, spanOf, type Retention } from './retention.js';
+import { isFinal, listMarkers, liveRuns, putMarker, type RunMarker } from './run-marker.js';
 import { furthest, inSeries, newestOfEachSeries, outlasts, replaces } from './series.js';
 import type { Target } from './target.js';
 import { TaskPool } from './task-pool.js';

@@ -1,8 +1,12 @@
 import { sha256 } from './bytes.js';
-import { maxFileBytes, readManifest } from './manifest.js';
-import type { Manifest, SnapshotInfo, StoredObject } from './manifest.js';
-import { RepositoryError } from './repository-error.js';
-import type { RepositoryErrorCode } from './repository-error.js';
+import {
+  maxFileBytes,
+  readManifest,
+  type Manifest,
+  type SnapshotInfo,
+  type StoredObject,
+} from './manifest.js';
+import { RepositoryError, type RepositoryErrorCode } from './repository-error.js';
 import type { Target } from './target.js';
 import { TaskPool } from './task-pool.js';
 

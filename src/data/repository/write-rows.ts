@@ -1,15 +1,12 @@
 import { packTables, sizeOf } from '../../chat/packs/pack-tables.js';
 import { tables } from '../../chat/tables/tables.js';
-import { isBlock } from '../../storage/blobs/blob-store.js';
-import type { BlobStore, Chunk } from '../../storage/blobs/blob-store.js';
+import { isBlock, type BlobStore, type Chunk } from '../../storage/blobs/blob-store.js';
 import type { Key } from '../../storage/kv/store.js';
 import { backupParts, kindOf, recordOf } from '../backup/backup-kind.js';
 import type { BackupCounts } from '../backup/backup-line.js';
-import { BackupTally } from '../backup/backup-tally.js';
-import type { Tallied } from '../backup/backup-tally.js';
+import { BackupTally, type Tallied } from '../backup/backup-tally.js';
 import type { MissingContent } from '../store-io/missing-content.js';
-import { corrupt } from '../store-io/moment-reader.js';
-import type { MomentReader } from '../store-io/moment-reader.js';
+import { corrupt, type MomentReader } from '../store-io/moment-reader.js';
 import { requireLost } from '../store-io/require-lost.js';
 import type { Wait } from '../store-io/retry.js';
 import type { Fingerprinter } from './backup-secret.js';

@@ -8,26 +8,30 @@ import { readSchema } from '../../chat/store-access/schema.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
 import { noBlobs } from '../../storage/blobs/no-blobs.js';
 import type { Moment } from '../../storage/kv/moment.js';
-import { backupFormat, backupVersion } from '../backup/backup-line.js';
-import type { BackupHeader } from '../backup/backup-line.js';
+import { backupFormat, backupVersion, type BackupHeader } from '../backup/backup-line.js';
 import { orHistoryLost } from '../store-io/history-lost.js';
 import { MissingContent } from '../store-io/missing-content.js';
 import { MomentReader } from '../store-io/moment-reader.js';
-import { withRetries } from '../store-io/retry.js';
-import type { Wait } from '../store-io/retry.js';
+import { withRetries, type Wait } from '../store-io/retry.js';
 import { TransferError } from '../store-io/transfer-error.js';
 import { recipientProblem } from './age-keys.js';
 import { readFingerprinter } from './backup-secret.js';
 import { manifestPath, newSnapshotName, objectPath, parseObjectPath, seriesOf } from './layout.js';
 import { listSnapshots } from './list-snapshots.js';
-import { encodeManifest, hashOfObjects } from './manifest.js';
-import type { Manifest, SnapshotInfo } from './manifest.js';
-import { ObjectWriter, putVerified } from './object-writer.js';
-import type { WriteTotals } from './object-writer.js';
+import { encodeManifest, hashOfObjects, type Manifest, type SnapshotInfo } from './manifest.js';
+import { ObjectWriter, putVerified, type WriteTotals } from './object-writer.js';
 import { RepositoryError } from './repository-error.js';
 import { findReusable } from './reusable-objects.js';
-import { finishRun, isLive, listMarkers, liveRuns, markerPath, putMarker, superseded } from './run-marker.js';
-import type { Run } from './run-marker.js';
+import {
+  finishRun,
+  isLive,
+  listMarkers,
+  liveRuns,
+  markerPath,
+  putMarker,
+  superseded,
+  type Run,
+} from './run-marker.js';
 import { inSeries } from './series.js';
 import type { Target } from './target.js';
 import { TaskPool } from './task-pool.js';

@@ -1,13 +1,11 @@
-import { newAccountId } from '../../chat/context/ids.js';
-import type { RandomBytes } from '../../chat/context/ids.js';
+import { newAccountId, type RandomBytes } from '../../chat/context/ids.js';
 import { partitions } from '../../chat/tables/partitions.js';
 import { tables } from '../../chat/tables/tables.js';
 import { adminTables, initialSetup } from '../../features/workspace/admin/tables.js';
 import type { KeyRange, Store } from '../../storage/kv/store.js';
 import { IdempotentWriter } from './idempotent-writer.js';
 import { ImportMarker } from './import-marker.js';
-import { withRetries } from './retry.js';
-import type { Wait } from './retry.js';
+import { withRetries, type Wait } from './retry.js';
 import { TransferError } from './transfer-error.js';
 
 /** Data to fill an empty store with. */

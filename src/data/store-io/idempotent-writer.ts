@@ -4,8 +4,7 @@ import { allTables } from '../../features/features.js';
 import { adminTables } from '../../features/workspace/admin/tables.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { Check, Entry, Key, Store, Write, NewEntry } from '../../storage/kv/store.js';
-import { withRetries } from './retry.js';
-import type { Wait } from './retry.js';
+import { withRetries, type Wait } from './retry.js';
 import { TransferError } from './transfer-error.js';
 
 /** Maximum number of attempts for a commit that fails a check or has an unknown outcome. */

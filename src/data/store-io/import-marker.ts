@@ -1,13 +1,11 @@
 import { readRow } from '../../chat/store-access/read-rows.js';
-import { tryTransact } from '../../chat/store-access/transaction.js';
-import type { Transaction } from '../../chat/store-access/transaction.js';
+import { tryTransact, type Transaction } from '../../chat/store-access/transaction.js';
 import type { ImportRecord } from '../../chat/tables/store-tables.js';
 import type { RowOf } from '../../chat/tables/table.js';
 import { tables } from '../../chat/tables/tables.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { Store } from '../../storage/kv/store.js';
-import { withRetries } from './retry.js';
-import type { Wait } from './retry.js';
+import { withRetries, type Wait } from './retry.js';
 import { TransferError } from './transfer-error.js';
 
 const attempts = 20;

@@ -3,13 +3,11 @@ import { PackedReader } from '../../chat/packs/packed-reader.js';
 import { UploadReader } from '../../chat/packs/upload-reader.js';
 import type { Row, RowRange } from '../../chat/tables/table.js';
 import type { RowReader } from '../../export-format/row-reader.js';
-import { isWithin, keyAfter } from '../../storage/kv/key-codec.js';
-import type { KeyPart } from '../../storage/kv/key-codec.js';
+import { isWithin, keyAfter, type KeyPart } from '../../storage/kv/key-codec.js';
 import type { Moment } from '../../storage/kv/moment.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { Entry, KeyRange, ReadRequest, Revision, Snapshot } from '../../storage/kv/store.js';
-import { withRetries } from './retry.js';
-import type { Wait } from './retry.js';
+import { withRetries, type Wait } from './retry.js';
 
 /** Entries from one snapshot. */
 export type MomentPage = { readonly revision: Revision; readonly entries: readonly Entry[] };

@@ -1,12 +1,10 @@
 import { UnreadablePack } from '../../chat/errors/unreadable-pack.js';
 import { PackFiles } from '../../chat/packs/pack-files.js';
 import { chunksOf, packTables } from '../../chat/packs/pack-tables.js';
-import { blockBytes, chunkBytes } from '../../storage/blobs/blob-store.js';
-import type { BlobStore } from '../../storage/blobs/blob-store.js';
+import { blockBytes, chunkBytes, type BlobStore } from '../../storage/blobs/blob-store.js';
 import { noBlobs } from '../../storage/blobs/no-blobs.js';
 import { inOrder } from './in-order.js';
-import { withRetries } from './retry.js';
-import type { Wait } from './retry.js';
+import { withRetries, type Wait } from './retry.js';
 import { TransferError } from './transfer-error.js';
 
 /**

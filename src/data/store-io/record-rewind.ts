@@ -4,8 +4,7 @@ import { scheduledTables } from '../../features/messaging/scheduled-messages/tab
 import type { Rewind } from '../../model/rewind.js';
 import type { Store } from '../../storage/kv/store.js';
 import { IdempotentWriter } from './idempotent-writer.js';
-import { withRetries } from './retry.js';
-import type { Wait } from './retry.js';
+import { withRetries, type Wait } from './retry.js';
 
 /** Times are milliseconds since 1970. */
 export type RewindOptions = {

@@ -2,8 +2,7 @@ import { works } from '../../chat/commits/groups/invitation-use.js';
 import { tables } from '../../chat/tables/tables.js';
 import { amount } from '../../platform/text/amount.js';
 import { revokeGroupInvitations } from './revoke-group-invitations.js';
-import { endedByRestore } from './secret.js';
-import type { Secret } from './secret.js';
+import { endedByRestore, type Secret } from './secret.js';
 
 /** The links of the core. Its keys and sessions are steps of `SecretRotation`. */
 export const coreSecrets: readonly Secret[] = [

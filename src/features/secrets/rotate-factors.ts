@@ -1,8 +1,7 @@
 import { secretBytes } from '../../chat/auth/second-factor/totp.js';
 import type { ChatContext } from '../../chat/context/chat-context.js';
 import { transact } from '../../chat/store-access/transaction.js';
-import { noFactors } from '../../chat/tables/factor-tables.js';
-import type { FactorsRecord } from '../../chat/tables/factor-tables.js';
+import { noFactors, type FactorsRecord } from '../../chat/tables/factor-tables.js';
 import { tables } from '../../chat/tables/tables.js';
 
 type Context = Pick<ChatContext, 'store' | 'now' | 'random'>;

@@ -7,10 +7,14 @@ import { hasApp } from '../../chat/tables/factor-tables.js';
 import { tables } from '../../chat/tables/tables.js';
 import { isBot } from '../../model/bots.js';
 import { rotateFactors } from './rotate-factors.js';
-import { counted, named } from './secret-items.js';
-import type { RotationReport, SecretItem } from './secret-items.js';
-import { removeSecret, rotationConcurrency } from './secret.js';
-import type { RotationRule, RotationRun, Secret } from './secret.js';
+import { counted, named, type RotationReport, type SecretItem } from './secret-items.js';
+import {
+  removeSecret,
+  rotationConcurrency,
+  type RotationRule,
+  type RotationRun,
+  type Secret,
+} from './secret.js';
 
 export type RotationChoices = { readonly endSessions: boolean; readonly resetTwoFactor: boolean };
 

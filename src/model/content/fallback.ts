@@ -1,7 +1,6 @@
 // Writes typed content as the texts, reactions and file names that stand for it in the API and in storage.
 import type { Call, ContentInput, PollInput } from './content.js';
-import { maxLevel } from './file-kind.js';
-import type { FileKind } from './file-kind.js';
+import { maxLevel, type FileKind } from './file-kind.js';
 
 export const pollSigns = { multiple: '📊', single: '🔘' };
 /** The reaction that stands for the option at each position. */

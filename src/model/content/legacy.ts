@@ -1,9 +1,7 @@
 // The only reader of the forms in which version 0.3 has stored polls, calls, voice messages and stickers.
-import { pollLimits } from './content.js';
-import type { Call, Poll } from './content.js';
+import { pollLimits, type Call, type Poll } from './content.js';
 import { bars, fallbackText, pollSigns, voteEmoji } from './fallback.js';
-import { fitsKind, maxLevel } from './file-kind.js';
-import type { FileKind, Media } from './file-kind.js';
+import { fitsKind, maxLevel, type FileKind, type Media } from './file-kind.js';
 import { idOfMood, moods } from './moods.js';
 
 type Reaction = { readonly emoji: string; readonly count: number; readonly own?: boolean };

@@ -1,16 +1,12 @@
 import type { SyntaxNode } from '@lezer/common';
 import { parseBlocks } from './block-syntax.js';
 import { columnOf, isCode, readCode, readPastedCode } from './code-blocks.js';
-import { readInline } from './inline-reader.js';
-import type { Place } from './inline-reader.js';
+import { readInline, type Place } from './inline-reader.js';
 import { LinkDefinitions, linkTarget } from './link-targets.js';
-import { numbersOf, outlineOf } from './list-outline.js';
-import type { OutlineItem } from './list-outline.js';
+import { numbersOf, outlineOf, type OutlineItem } from './list-outline.js';
 import type { HeadingLevel, Item, MarkupNode } from './markup-node.js';
-import { pastedCodeIn, withoutUnderlines } from './pasted-code.js';
-import type { PastedCode } from './pasted-code.js';
-import { SourceCursor, matchAt } from './source-cursor.js';
-import type { WordReader } from './source-cursor.js';
+import { pastedCodeIn, withoutUnderlines, type PastedCode } from './pasted-code.js';
+import { SourceCursor, matchAt, type WordReader } from './source-cursor.js';
 import { readTable, tablesIn } from './tables.js';
 
 // Parses a text in three steps: pasted-code.ts finds the code that Markdown does not know, Lezer finds the other blocks,

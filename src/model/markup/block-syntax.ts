@@ -1,6 +1,5 @@
 import type { SyntaxNode } from '@lezer/common';
-import { parser } from '@lezer/markdown';
-import type { BlockContext, LeafBlock, Line } from '@lezer/markdown';
+import { parser, type BlockContext, type LeafBlock, type Line } from '@lezer/markdown';
 import { withFormulas } from './formulas.js';
 import { isListItem, listMarker } from './list-marker.js';
 import type { Span } from './markup-node.js';

@@ -1,9 +1,7 @@
 import type { SyntaxNode } from '@lezer/common';
 import type { MarkupNode } from './markup-node.js';
-import { fenceInfo, languageOf } from './pasted-code.js';
-import type { PastedCode } from './pasted-code.js';
-import { lineEnd } from './source-cursor.js';
-import type { SourceCursor } from './source-cursor.js';
+import { fenceInfo, languageOf, type PastedCode } from './pasted-code.js';
+import { lineEnd, type SourceCursor } from './source-cursor.js';
 
 // The first and the last part of each block are marks: its fences, which can be empty.
 

@@ -1,13 +1,10 @@
 import { isFormatting } from './emphasis.js';
 import { entityValue } from './entities.js';
-import { nameOf, parseInline } from './inline-syntax.js';
-import type { Inline } from './inline-syntax.js';
+import { nameOf, parseInline, type Inline } from './inline-syntax.js';
 import type { LinkDefinitions, LinkTarget } from './link-targets.js';
-import { shownText, sourceOf } from './markup-node.js';
-import type { MarkupNode } from './markup-node.js';
+import { shownText, sourceOf, type MarkupNode } from './markup-node.js';
 import { isMisleading } from './misleading-label.js';
-import { asText } from './source-cursor.js';
-import type { SourceCursor, WordReader } from './source-cursor.js';
+import { asText, type SourceCursor, type WordReader } from './source-cursor.js';
 
 /** Where a piece of text stands. */
 export type Place = {

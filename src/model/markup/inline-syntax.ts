@@ -1,14 +1,11 @@
-import { InlineContext } from '@lezer/markdown';
-import type { DelimiterType, Element } from '@lezer/markdown';
+import { InlineContext, type DelimiterType, type Element } from '@lezer/markdown';
 import { bareParser } from './block-syntax.js';
 import { CodeSpans } from './code-spans.js';
 import { sidesOf } from './emphasis.js';
 import { entity, entityValue, escape } from './entities.js';
 import { formulaEnd } from './formulas.js';
-import { linkTarget, safeHref } from './link-targets.js';
-import type { LinkDefinitions, LinkTarget } from './link-targets.js';
-import { linksIn } from './links.js';
-import type { Link } from './links.js';
+import { linkTarget, safeHref, type LinkDefinitions, type LinkTarget } from './link-targets.js';
+import { linksIn, type Link } from './links.js';
 import { matchAt } from './source-cursor.js';
 
 // The rules for text within lines, as an extension of Lezer. Its own rules take any brackets for a link, know nothing of

@@ -1,5 +1,4 @@
-import { childrenOf, locatedNodes } from './markup-node.js';
-import type { AnyNode, LocatedNode, MarkupNode } from './markup-node.js';
+import { childrenOf, locatedNodes, type AnyNode, type LocatedNode, type MarkupNode } from './markup-node.js';
 import { nodesOfLine, parseMarkup } from './parse-markup.js';
 
 // Puts plain text into markup. Whether a sign needs a backslash depends on what surrounds it, so there are two steps.

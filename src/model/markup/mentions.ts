@@ -1,6 +1,5 @@
 import { readMarkup } from './block-reader.js';
-import { asText } from './source-cursor.js';
-import type { WordReader } from './source-cursor.js';
+import { asText, type WordReader } from './source-cursor.js';
 
 /** Maximum number of mentions in a message. */
 export const maxMentions = 50;

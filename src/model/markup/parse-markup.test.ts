@@ -1,8 +1,7 @@
 import fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
 import { readMarkup } from './block-reader.js';
-import { childrenOf, locatedNodes, shownText, sourceOf, withTask } from './markup-node.js';
-import type { AnyNode } from './markup-node.js';
+import { childrenOf, locatedNodes, shownText, sourceOf, withTask, type AnyNode } from './markup-node.js';
 import { mentionedIn } from './mentions.js';
 import { parseMarkup } from './parse-markup.js';
 import { plainTextOf } from './plain-text.js';

@@ -1,5 +1,4 @@
-import { shownText, standsAlone } from './markup-node.js';
-import type { AnyNode, Mention } from './markup-node.js';
+import { shownText, standsAlone, type AnyNode, type Mention } from './markup-node.js';
 import { parseMarkup } from './parse-markup.js';
 
 /** The people whom a text mentions, and what to write after the @ for each. */

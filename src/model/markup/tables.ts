@@ -1,6 +1,5 @@
 import { CodeSpans } from './code-spans.js';
-import { readInline, withoutPrefixes } from './inline-reader.js';
-import type { Place } from './inline-reader.js';
+import { readInline, withoutPrefixes, type Place } from './inline-reader.js';
 import { isListItem } from './list-marker.js';
 import type { Cell, MarkupNode, Side, Span, TableRow } from './markup-node.js';
 

@@ -1,8 +1,7 @@
 import { isUnreadable } from '../content/encryption.js';
 import { mentionedIn } from '../markup/mentions.js';
 import { plainTextOf } from '../markup/plain-text.js';
-import { quietEnd } from './quiet-end.js';
-import type { QuietPeriod, QuietPeriods } from './quiet-end.js';
+import { quietEnd, type QuietPeriod, type QuietPeriods } from './quiet-end.js';
 import type { Message, Time } from '../types.js';
 import { foldWords, hasWord } from '../whole-words.js';
 

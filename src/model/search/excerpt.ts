@@ -1,8 +1,7 @@
 import type { ExcerptPart } from '../types.js';
 import { normalized } from '../../platform/text/normalized.js';
 import type { Span } from './word-forms.js';
-import { foldText } from './words.js';
-import type { SearchTerm } from './words.js';
+import { foldText, type SearchTerm } from './words.js';
 
 /** Number of characters, and how many of them come before the first match. */
 const longest = 240;

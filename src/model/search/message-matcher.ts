@@ -1,7 +1,13 @@
 import { replacesText } from '../content/fallback.js';
 import { soleKind } from '../content/sole-kind.js';
-import { clausesOf, excludedSpans, searchTimes } from '../search-query.js';
-import type { SearchNode, SearchTimes, TimeSpan } from '../search-query.js';
+import {
+  clausesOf,
+  excludedSpans,
+  searchTimes,
+  type SearchNode,
+  type SearchTimes,
+  type TimeSpan,
+} from '../search-query.js';
 import { isTakenFrom } from '../threads.js';
 import type { ExcerptPart, Message, Time } from '../types.js';
 import { exactnessOf } from './exactness.js';

@@ -1,5 +1,4 @@
-import { clausesOf } from '../search-query.js';
-import type { SearchNode, SearchTextNode } from '../search-query.js';
+import { clausesOf, type SearchNode, type SearchTextNode } from '../search-query.js';
 import { WordForms } from './word-forms.js';
 import { SearchTerm, foldText } from './words.js';
 

@@ -1,7 +1,6 @@
 import { literal, withEscapes } from '../markup/literal-text.js';
 import { linked } from '../markup/markup-writer.js';
-import { withEmoji } from './emoji-names.js';
-import type { EmojiNames } from './emoji-names.js';
+import { withEmoji, type EmojiNames } from './emoji-names.js';
 import { PayloadPart } from './payload-part.js';
 
 /** Something in a Slack message that people operate: a button, a menu, a picker or an input. */

@@ -2,8 +2,7 @@ import { literal, restored } from '../markup/literal-text.js';
 import { bold, codeSpan, fenced, joined, quoted } from '../markup/markup-writer.js';
 import { dateText, escaped, plainText } from './mrkdwn.js';
 import type { PayloadPart } from './payload-part.js';
-import { styledLine } from '../markup/styled-line.js';
-import type { Span } from '../markup/styled-line.js';
+import { styledLine, type Span } from '../markup/styled-line.js';
 
 export const divider = '———';
 const styles = Object.entries({ bold: '*', italic: '_', strike: '~' });

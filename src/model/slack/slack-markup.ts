@@ -1,7 +1,6 @@
 import { literal, restored, withEscapes } from '../markup/literal-text.js';
 import { anyCode, labelledLink, linkable, splitAt } from '../markup/markup-writer.js';
-import { withEmoji } from './emoji-names.js';
-import type { EmojiNames } from './emoji-names.js';
+import { withEmoji, type EmojiNames } from './emoji-names.js';
 import { dateText, unescaped, unescapedWords } from './mrkdwn.js';
 
 /** What the ids and names in Slack's markup stand for. Without an answer, the label or the id is shown. */

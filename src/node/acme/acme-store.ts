@@ -2,8 +2,7 @@ import { newPrivateKey } from '../../adapters/acme/certificate-authority.js';
 import { read } from '../../chat/store-access/read-rows.js';
 import { transact, tryTransact } from '../../chat/store-access/transaction.js';
 import type { Revision, Store } from '../../storage/kv/store.js';
-import { acmeTables, noOrder } from './acme-tables.js';
-import type { CertificateRecord, OrderRecord } from './acme-tables.js';
+import { acmeTables, noOrder, type CertificateRecord, type OrderRecord } from './acme-tables.js';
 
 export type NameState = {
   readonly certificate: CertificateRecord | undefined;

@@ -4,8 +4,7 @@ import type { AcmeSettings, CertificateAuthority } from '../../adapters/acme/cer
 import { readRenewalInfo } from '../../adapters/acme/renewal-info.js';
 import type { Time } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
-import { Job } from '../../platform/jobs/job.js';
-import type { JobObserver, JobOptions } from '../../platform/jobs/job.js';
+import { Job, type JobObserver, type JobOptions } from '../../platform/jobs/job.js';
 import type { Store } from '../../storage/kv/store.js';
 import type { AcmeConfig } from '../../config/acme-config.js';
 import type { Config } from '../../config/config.js';
@@ -18,12 +17,15 @@ import type { OwnAddresses } from '../peers/node-directory.js';
 import { noOrder } from './acme-tables.js';
 import { AcmeStore } from './acme-store.js';
 import { createChallengeServer, whyClosed } from './challenge-server.js';
-import { DelegationWait, awaitsSwitch, lookUpNameServers } from './delegation-wait.js';
-import type { DelegationWaitOptions } from './delegation-wait.js';
+import {
+  DelegationWait,
+  awaitsSwitch,
+  lookUpNameServers,
+  type DelegationWaitOptions,
+} from './delegation-wait.js';
 import { certifiableNodeName, nodeHost } from './node-name.js';
 import { PublicCertificates } from './public-certificates.js';
-import { renewTime } from './renewal-schedule.js';
-import type { Validity } from './renewal-schedule.js';
+import { renewTime, type Validity } from './renewal-schedule.js';
 import { Renewal, messageOf } from './renewal.js';
 import { isWanted } from './wanted-names.js';
 

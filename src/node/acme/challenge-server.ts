@@ -1,10 +1,8 @@
-import { createServer } from 'node:http';
-import type { IncomingMessage, OutgoingHttpHeaders } from 'node:http';
+import { createServer, type IncomingMessage, type OutgoingHttpHeaders } from 'node:http';
 import { RateLimit } from '../../chat/concurrency/rate-limit.js';
 import { errorMessage } from '../../platform/text/error-message.js';
 import { networkOf } from '../../rpc/limits/client-address.js';
-import { TcpPort } from '../../transport/network/tcp-port.js';
-import type { Admit } from '../../transport/network/tcp-port.js';
+import { TcpPort, type Admit } from '../../transport/network/tcp-port.js';
 
 const challengePath = /^\/\.well-known\/acme-challenge\/([\w-]{1,256})$/;
 /** Milliseconds that a connection may last. */

@@ -1,8 +1,7 @@
 import dns from 'node:dns';
 import { isWildcard } from '../../adapters/acme/certificate-authority.js';
 import type { Time } from '../../chat/context/types.js';
-import { formatAddress } from '../../cluster/etcd-supervisor/peers.js';
-import type { Address } from '../../cluster/etcd-supervisor/peers.js';
+import { formatAddress, type Address } from '../../cluster/etcd-supervisor/peers.js';
 import { hour } from '../../platform/time/durations.js';
 import type { OrderRecord } from './acme-tables.js';
 

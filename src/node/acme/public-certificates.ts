@@ -1,11 +1,9 @@
 import { X509Certificate, createPublicKey } from 'node:crypto';
 import { mkdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { createSecureContext } from 'node:tls';
-import type { SecureContext } from 'node:tls';
+import { createSecureContext, type SecureContext } from 'node:tls';
 import type { Logger } from 'pino';
-import { isWildcard, namesOf } from '../../adapters/acme/certificate-authority.js';
-import type { IssuedCertificate } from '../../adapters/acme/certificate-authority.js';
+import { isWildcard, namesOf, type IssuedCertificate } from '../../adapters/acme/certificate-authority.js';
 import { replaceFile } from '../../platform/folder/replace-file.js';
 import type { ServerCertificate, ServerCertificates } from '../../transport/network/tls-server.js';
 import type { Validity } from './renewal-schedule.js';

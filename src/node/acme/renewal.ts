@@ -2,22 +2,19 @@
 // node to write itself into the order asks the CA. It rewrites the order as a heartbeat; when that stops, another takes over.
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Logger } from 'pino';
-import { AcmeError } from '../../adapters/acme/certificate-authority.js';
-import type {
-  CertificateAuthority,
-  CertificateOrder,
-  Challenge,
+import {
+  AcmeError,
+  type CertificateAuthority,
+  type CertificateOrder,
+  type Challenge,
 } from '../../adapters/acme/certificate-authority.js';
 import type { Time } from '../../chat/context/types.js';
 import { errorMessage } from '../../platform/text/error-message.js';
 import { challengeDelay } from '../dns/answer.js';
-import { noFailures, noHolder, noOrder } from './acme-tables.js';
-import type { OrderRecord } from './acme-tables.js';
+import { noFailures, noHolder, noOrder, type OrderRecord } from './acme-tables.js';
 import type { AcmeStore, NameState } from './acme-store.js';
-import { parseCertificate } from './public-certificates.js';
-import type { PublicCertificate, PublicCertificates } from './public-certificates.js';
-import { RenewalAdvice } from './renewal-advice.js';
-import type { RenewalAdviceOptions } from './renewal-advice.js';
+import { parseCertificate, type PublicCertificate, type PublicCertificates } from './public-certificates.js';
+import { RenewalAdvice, type RenewalAdviceOptions } from './renewal-advice.js';
 import {
   failureDelay,
   impatientDelay,
@@ -27,8 +24,8 @@ import {
   mayAttempt,
   renewTime,
   successDelay,
+  type NameKind,
 } from './renewal-schedule.js';
-import type { NameKind } from './renewal-schedule.js';
 
 /** All in milliseconds. */
 const heartbeatInterval = 4_000;

@@ -3,8 +3,7 @@ import { silentLogger } from '../../../test/testkit/domain/test-chat.js';
 import { NodeHealth } from '../../api/holdfast/v1/cluster_pb.js';
 import { encodeCondition } from '../conditions/conditions.js';
 import { damageConditions } from '../repair/repair-conditions.js';
-import { ClusterHealth } from './cluster-health.js';
-import type { ClusterHealthDependencies } from './cluster-health.js';
+import { ClusterHealth, type ClusterHealthDependencies } from './cluster-health.js';
 
 it('a status lists the damage of a node that has answered its last probe, but not the request for this status', () => {
   const healthy = (id: string) => ({ id, health: NodeHealth.HEALTHY });

@@ -5,15 +5,18 @@ import type { MemberStatus } from '../../cluster/etcd-supervisor/member-status.j
 import type { ClusterMember } from '../../cluster/etcd-supervisor/membership.js';
 import { Job } from '../../platform/jobs/job.js';
 import type { Rest } from '../../platform/jobs/rest.js';
-import { Conditions, decodeCondition } from '../conditions/conditions.js';
-import type { Condition, ListedCondition } from '../conditions/conditions.js';
+import {
+  Conditions,
+  decodeCondition,
+  type Condition,
+  type ListedCondition,
+} from '../conditions/conditions.js';
 import { nodeConditions } from '../conditions/node-conditions.js';
 import type { NodeClient } from '../peers/node-client.js';
 import type { NodeDirectory } from '../peers/node-directory.js';
 import type { PeerMonitor } from '../peers/peer-monitor.js';
 import { isUnderRepair } from '../repair/repair-conditions.js';
-import { clusterConditions, nodeDown } from '../status/cluster-conditions.js';
-import type { MemberView } from '../status/cluster-conditions.js';
+import { clusterConditions, nodeDown, type MemberView } from '../status/cluster-conditions.js';
 import type { NodeStatus } from '../status/cluster.js';
 
 /** Milliseconds between the checks that `PeerMonitor` does not make. */

@@ -3,8 +3,7 @@ import { newestSchema, oldestServedSchema, requireKnownSchema } from '../../chat
 import type { Engine } from '../../cluster/etcd-supervisor/engine.js';
 import type { Store } from '../../storage/kv/store.js';
 import { retryStore } from './cluster-start.js';
-import { readNodeRecord } from '../peers/node-directory.js';
-import type { NodeDirectory } from '../peers/node-directory.js';
+import { readNodeRecord, type NodeDirectory } from '../peers/node-directory.js';
 import { raiseClusterSchema, readClusterSchema } from '../migrations/raise-cluster-schema.js';
 import { UpgradeHold } from '../migrations/upgrade-hold.js';
 

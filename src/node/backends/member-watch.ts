@@ -1,6 +1,10 @@
 import type { Engine } from '../../cluster/etcd-supervisor/engine.js';
-import { positionOf, sameMoment } from '../../cluster/etcd-supervisor/member-status.js';
-import type { CachedRead, MemberStatus } from '../../cluster/etcd-supervisor/member-status.js';
+import {
+  positionOf,
+  sameMoment,
+  type CachedRead,
+  type MemberStatus,
+} from '../../cluster/etcd-supervisor/member-status.js';
 import { Job } from '../../platform/jobs/job.js';
 import type { Rest } from '../../platform/jobs/rest.js';
 import { runsJobs } from '../leadership/job-runner.js';

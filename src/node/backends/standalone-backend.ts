@@ -3,8 +3,7 @@ import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Logger } from 'pino';
 import { NodeHealth, NodeRole, SpaceLevel } from '../../api/holdfast/v1/cluster_pb.js';
-import { nothingMissing } from '../../chat/blob-replication/blob-reconciler.js';
-import type { MissingBlobs } from '../../chat/blob-replication/blob-reconciler.js';
+import { nothingMissing, type MissingBlobs } from '../../chat/blob-replication/blob-reconciler.js';
 import { importUnfinished } from '../../chat/store-access/import-state.js';
 import { readIncarnation } from '../../chat/store-access/incarnation.js';
 import { newestSchema, raiseSchema, readSchema } from '../../chat/store-access/schema.js';
@@ -26,8 +25,7 @@ import { machineClock } from '../clock/machine-clock.js';
 import { ServiceClock } from '../clock/service-clock.js';
 import type { Config } from '../../config/config.js';
 import { DatabaseErasure } from '../erasure/database-erasure.js';
-import { Conditions, encodeCondition } from '../conditions/conditions.js';
-import type { Condition } from '../conditions/conditions.js';
+import { Conditions, encodeCondition, type Condition } from '../conditions/conditions.js';
 import { nodeConditions } from '../conditions/node-conditions.js';
 import type { OwnAddresses } from '../peers/node-directory.js';
 import { StartError } from '../../process/start-error.js';
@@ -37,8 +35,11 @@ import { DamagedRows } from '../repair/damaged-rows.js';
 import type { Addresses } from '../../rpc/request-context.js';
 import type { Cluster, ClusterStatus, NodeStatus, ChatReports } from '../status/cluster.js';
 import type { Backend } from './backend.js';
-import { migrateSingle, requireUsableData } from '../migrations/migrate-single.js';
-import type { SingleMigrationOptions } from '../migrations/migrate-single.js';
+import {
+  migrateSingle,
+  requireUsableData,
+  type SingleMigrationOptions,
+} from '../migrations/migrate-single.js';
 import { UpgradeHold } from '../migrations/upgrade-hold.js';
 
 /** Free space in bytes below which the level is LOW. The store itself reserves some space. */

@@ -8,8 +8,7 @@ import {
   messageOf,
 } from '../../storage/blobs/s3/s3-error.js';
 import type { S3Settings } from '../../storage/blobs/s3/s3-settings.js';
-import { nodeName } from '../conditions/conditions.js';
-import type { Condition } from '../conditions/conditions.js';
+import { nodeName, type Condition } from '../conditions/conditions.js';
 import { FailureStreaks, serviceRule } from '../conditions/failure-streaks.js';
 
 /** Milliseconds between two warnings about the same operation. */

@@ -1,6 +1,5 @@
 import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
-import { status } from '@grpc/grpc-js';
-import type { ServiceError } from '@grpc/grpc-js';
+import { status, type ServiceError } from '@grpc/grpc-js';
 import {
   NodeService,
   ReadPieceRequestSchema,
@@ -8,8 +7,7 @@ import {
   RemovePiecesRequestSchema,
   TakePieceRequestSchema,
 } from '../../api/holdfast/internal/v1/node_pb.js';
-import { BlobError } from '../../storage/blobs/blob-store.js';
-import type { Chunk } from '../../storage/blobs/blob-store.js';
+import { BlobError, type Chunk } from '../../storage/blobs/blob-store.js';
 import type { NodeAddress, NodeClient } from '../peers/node-client.js';
 
 /** Milliseconds for copying or reading one chunk. On a slow network, this needs some 2 Mbit/s. */

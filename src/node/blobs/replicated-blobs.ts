@@ -1,8 +1,16 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Logger } from 'pino';
 import { Semaphore } from '../../chat/concurrency/semaphore.js';
-import { BlobError, blockBytes, isBlock, putCopy } from '../../storage/blobs/blob-store.js';
-import type { BlobErrorCode, BlobStore, FoundChunk, Chunk } from '../../storage/blobs/blob-store.js';
+import {
+  BlobError,
+  blockBytes,
+  isBlock,
+  putCopy,
+  type BlobErrorCode,
+  type BlobStore,
+  type FoundChunk,
+  type Chunk,
+} from '../../storage/blobs/blob-store.js';
 import type { DiskBlobs } from '../../storage/blobs/disk-blobs.js';
 import type { NodeAddress } from '../peers/node-client.js';
 import type { ChunkClient } from './chunk-client.js';

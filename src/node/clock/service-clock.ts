@@ -1,8 +1,6 @@
-import { JumpDetector, maxDowntime } from './jump-detector.js';
-import type { StoredTime } from './jump-detector.js';
+import { JumpDetector, maxDowntime, type StoredTime } from './jump-detector.js';
 import type { MachineClock } from './machine-clock.js';
-import { MajorityTime, agreement } from './majority-time.js';
-import type { ClockSample } from './majority-time.js';
+import { MajorityTime, agreement, type ClockSample } from './majority-time.js';
 
 /** The states are explained at `ClockState` in proto/holdfast/v1/cluster.proto. */
 export type ClockReading = {

@@ -4,8 +4,7 @@ import type { Logger } from 'pino';
 import { z } from 'zod';
 import { replaceFile } from '../../platform/folder/replace-file.js';
 import { kindOf } from './condition-kinds.js';
-import { conditionKey, settleTime } from './conditions.js';
-import type { Conditions } from './conditions.js';
+import { conditionKey, settleTime, type Conditions } from './conditions.js';
 
 const schema = z.object({ announced: z.array(z.string()) });
 

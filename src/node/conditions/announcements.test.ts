@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { Announcements } from './announcements.js';
-import type { Sighting } from './announcements.js';
+import { Announcements, type Sighting } from './announcements.js';
 
 type Phase = readonly [seconds: number, sighting?: Partial<Sighting>];
 

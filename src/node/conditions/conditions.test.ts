@@ -3,8 +3,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { temporaryFolder } from '../../../test/testkit/temporary-folder.js';
 import { AnnouncedFile } from './announced-file.js';
 import { conditionKinds } from './condition-kinds.js';
-import { Conditions, conditionKey } from './conditions.js';
-import type { Condition } from './conditions.js';
+import { Conditions, conditionKey, type Condition } from './conditions.js';
 
 function condition(id: string, nodeId: string, severity: Condition['severity'] = 'warning'): Condition {
   return { id, nodeId, severity, message: `${id} on ${nodeId}.`, remedy: 'Fix it.' };

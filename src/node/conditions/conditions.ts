@@ -1,12 +1,10 @@
 // The one list of a server's health conditions (docs/admin/monitoring.md). Once a second it collects them from all
 // sources, hides the effects of known causes, logs what has begun and ended, and updates the announcements.
 import type { Logger } from 'pino';
-import { ConditionSeverity } from '../../api/holdfast/v1/cluster_pb.js';
-import type { Condition as WireCondition } from '../../api/holdfast/v1/cluster_pb.js';
+import { ConditionSeverity, type Condition as WireCondition } from '../../api/holdfast/v1/cluster_pb.js';
 import { Job } from '../../platform/jobs/job.js';
 import type { Rest } from '../../platform/jobs/rest.js';
-import { Announcements } from './announcements.js';
-import type { Sighting } from './announcements.js';
+import { Announcements, type Sighting } from './announcements.js';
 import { kindOf } from './condition-kinds.js';
 
 /** Milliseconds between checks for conditions that have begun or ended. */

@@ -1,8 +1,13 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
-import { ClockState, NodeFault, NodeHealth, NodeRole, SpaceLevel } from '../../api/holdfast/v1/cluster_pb.js';
-import type { NodeSchema } from '../../api/holdfast/v1/cluster_pb.js';
-import { nodeName } from './conditions.js';
-import type { Condition } from './conditions.js';
+import {
+  ClockState,
+  NodeFault,
+  NodeHealth,
+  NodeRole,
+  SpaceLevel,
+  type NodeSchema,
+} from '../../api/holdfast/v1/cluster_pb.js';
+import { nodeName, type Condition } from './conditions.js';
 
 type Status = MessageInitShape<typeof NodeSchema> & { readonly id: string };
 type Problem = Omit<Condition, 'nodeId'> & { readonly nodeId?: '' };

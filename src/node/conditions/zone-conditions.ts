@@ -1,5 +1,4 @@
-import { nodeName } from './conditions.js';
-import type { Condition } from './conditions.js';
+import { nodeName, type Condition } from './conditions.js';
 
 /** What a node has found about the time zones of schedules, monitors and alert rules. */
 type Zones = {

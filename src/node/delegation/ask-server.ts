@@ -2,8 +2,7 @@ import { randomInt } from 'node:crypto';
 import { createSocket } from 'node:dgram';
 import { on, once } from 'node:events';
 import { connect, isIPv6 } from 'node:net';
-import { decode, encode, streamEncode } from 'dns-packet';
-import type { DecodedPacket, Packet } from 'dns-packet';
+import { decode, encode, streamEncode, type DecodedPacket, type Packet } from 'dns-packet';
 
 export type ServerAddress = { readonly host: string; readonly port: number };
 export type DnsQuestion = { readonly name: string; readonly type: 'NS' | 'SOA' | 'A' | 'AAAA' };

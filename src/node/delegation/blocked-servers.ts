@@ -3,8 +3,7 @@ import { isLoopback } from '../../cluster/etcd-supervisor/listen-address.js';
 import type { DnsConfig } from '../../config/dns-config.js';
 import type { Zone } from '../dns/zone.js';
 import type { Condition } from '../conditions/conditions.js';
-import { askServer } from './ask-server.js';
-import type { DnsResponse } from './ask-server.js';
+import { askServer, type DnsResponse } from './ask-server.js';
 
 export type Transport = 'UDP' | 'TCP';
 /** Throws if nothing responds. */

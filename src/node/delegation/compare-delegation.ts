@@ -1,6 +1,5 @@
 import { isInZone } from '../../config/dns-config.js';
-import { addressRecord, recordsOf } from './dns-records.js';
-import type { DelegatedNode, DnsRecord } from './dns-records.js';
+import { addressRecord, recordsOf, type DelegatedNode, type DnsRecord } from './dns-records.js';
 import type { NameServerEntry, Referral } from './parent-zone.js';
 
 /** A difference between the parent zone and the members, and the changes to the parent zone that end it. */

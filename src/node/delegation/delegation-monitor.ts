@@ -1,14 +1,11 @@
-import { Job } from '../../platform/jobs/job.js';
-import type { JobObserver, JobResult } from '../../platform/jobs/job.js';
+import { Job, type JobObserver, type JobResult } from '../../platform/jobs/job.js';
 import { timeoutSignal } from '../../platform/jobs/timeout-signal.js';
 import type { Zone } from '../dns/zone.js';
 import type { Condition } from '../conditions/conditions.js';
-import { blockedServers } from './blocked-servers.js';
-import type { Transport } from './blocked-servers.js';
+import { blockedServers, type Transport } from './blocked-servers.js';
 import { compareDelegation } from './compare-delegation.js';
 import { delegationConditions, uncheckedCondition } from './delegation-conditions.js';
-import { ParentUnknown, readReferrals, whyUnchecked } from './parent-zone.js';
-import type { ParentSettings } from './parent-zone.js';
+import { ParentUnknown, readReferrals, whyUnchecked, type ParentSettings } from './parent-zone.js';
 
 /** Milliseconds between checks, while all is well and otherwise. */
 const intervals = { calm: 5 * 60_000, troubled: 60_000 };

@@ -3,11 +3,9 @@
 import { Resolver } from 'node:dns/promises';
 import { SocketAddress, isIPv6 } from 'node:net';
 import { formatAddress } from '../../cluster/etcd-supervisor/peers.js';
-import { isInZone } from '../../config/dns-config.js';
-import type { DnsConfig } from '../../config/dns-config.js';
+import { isInZone, type DnsConfig } from '../../config/dns-config.js';
 import { timeoutSignal } from '../../platform/jobs/timeout-signal.js';
-import { askServer } from './ask-server.js';
-import type { DnsQuestion, DnsResponse, ServerAddress } from './ask-server.js';
+import { askServer, type DnsQuestion, type DnsResponse, type ServerAddress } from './ask-server.js';
 import { isReservedName } from './zone-advice.js';
 
 /** The target of an NS record. `addresses`: its glue, or for a name outside the zone, what it resolves to. */

@@ -3,8 +3,7 @@ import type { ClusterZone } from '../dns/cluster-zone.js';
 import type { Conditions } from '../conditions/conditions.js';
 import { askNode } from './blocked-servers.js';
 import { nameServerConditions } from './delegation-conditions.js';
-import { DelegationMonitor } from './delegation-monitor.js';
-import type { DelegationMonitorDependencies } from './delegation-monitor.js';
+import { DelegationMonitor, type DelegationMonitorDependencies } from './delegation-monitor.js';
 import { isReservedName } from './zone-advice.js';
 
 /** Adds the health conditions of a node that answers DNS. The caller closes the monitor. */

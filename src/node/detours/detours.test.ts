@@ -18,8 +18,7 @@ import { WebPush } from '../../adapters/push/web-push.js';
 import { AccessTokens } from '../../adapters/smtp/access-tokens.js';
 import { SmtpMail } from '../../adapters/smtp/smtp-mail.js';
 import { Detours } from './detours.js';
-import { TunnelRelay } from './tunnel-relay.js';
-import type { RelayConfig } from './tunnel-relay.js';
+import { TunnelRelay, type RelayConfig } from './tunnel-relay.js';
 import type { TunnelStream } from './tunnel.js';
 
 const never = new AbortController().signal;

@@ -2,13 +2,11 @@
 // socket, also in the thread that sends push notifications.
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { createServer } from 'node:http';
-import type { IncomingMessage } from 'node:http';
+import { createServer, type IncomingMessage } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { dialDetour, headStart } from '../../adapters/outbound-http/dial.js';
-import type { Destination, Detour } from '../../adapters/outbound-http/dial.js';
+import { dialDetour, headStart, type Destination, type Detour } from '../../adapters/outbound-http/dial.js';
 import { firstConnection } from '../../adapters/outbound-http/first-connection.js';
 import { findBetter, httpProbe } from '../../adapters/outbound-http/probes.js';
 import { serviceOf } from '../../adapters/outbound-http/ways.js';
@@ -17,10 +15,8 @@ import { timeoutSignal } from '../../platform/jobs/timeout-signal.js';
 import { isSameBytes } from '../../platform/text/same-bytes.js';
 import { hour, second } from '../../platform/time/durations.js';
 import type { Condition } from '../conditions/conditions.js';
-import { Tunnel } from './tunnel.js';
-import { TunnelRelay } from './tunnel-relay.js';
-import type { RelayConfig } from './tunnel-relay.js';
-import type { TunnelStream } from './tunnel.js';
+import { Tunnel, type TunnelStream } from './tunnel.js';
+import { TunnelRelay, type RelayConfig } from './tunnel-relay.js';
 
 const maxTunnels = 512;
 /** Destinations that this node tests by itself, and the milliseconds for and between two tests. */

@@ -1,10 +1,12 @@
 import type { Socket } from 'node:net';
 import { AddressRules } from '../../adapters/outbound-http/address-rules.js';
-import { dialDirectly } from '../../adapters/outbound-http/dial.js';
-import type { Destination } from '../../adapters/outbound-http/dial.js';
+import { dialDirectly, type Destination } from '../../adapters/outbound-http/dial.js';
 import { serviceOf } from '../../adapters/outbound-http/ways.js';
-import { TunnelRequestSchema, TunnelResponseSchema } from '../../api/holdfast/internal/v1/node_pb.js';
-import type { TunnelRequest } from '../../api/holdfast/internal/v1/node_pb.js';
+import {
+  TunnelRequestSchema,
+  TunnelResponseSchema,
+  type TunnelRequest,
+} from '../../api/holdfast/internal/v1/node_pb.js';
 import type { Config } from '../../config/config.js';
 import { decodeBinary, encodeBinary } from '../../platform/protobuf/binary.js';
 import type { DuplexHandler } from '../../rpc/route.js';

@@ -1,7 +1,6 @@
 import { isIP } from 'node:net';
 import type { Answer } from 'dns-packet';
-import type { ChallengeReader } from './challenge-reader.js';
-import { maxChallengeAge } from './challenge-reader.js';
+import { maxChallengeAge, type ChallengeReader } from './challenge-reader.js';
 import type { Question } from './query.js';
 import type { Rcode, Response } from './response.js';
 import type { Zone, ZoneNode } from './zone.js';

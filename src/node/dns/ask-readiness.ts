@@ -6,8 +6,7 @@ import {
   Readiness as ApiReadiness,
 } from '../../api/holdfast/internal/v1/node_pb.js';
 import type { NodeAddress, NodeClient } from '../peers/node-client.js';
-import { patience, roundInterval } from './readiness-view.js';
-import type { Readiness } from './readiness-view.js';
+import { patience, roundInterval, type Readiness } from './readiness-view.js';
 
 export const apiReadiness: Readonly<Record<Readiness, ApiReadiness>> = {
   ready: ApiReadiness.READY,

@@ -1,16 +1,12 @@
 import { join } from 'node:path';
 import type { Logger } from 'pino';
-import { Job } from '../../platform/jobs/job.js';
-import type { JobObserver } from '../../platform/jobs/job.js';
+import { Job, type JobObserver } from '../../platform/jobs/job.js';
 import type { DnsConfig } from '../../config/dns-config.js';
 import { ttls } from './answer.js';
 import { NameServer } from './name-server.js';
-import { ReadinessView, roundInterval } from './readiness-view.js';
-import type { Readiness } from './readiness-view.js';
-import { ZoneMembers } from './zone-members.js';
-import type { KnownMember, ZoneMember } from './zone-members.js';
-import { nodeName } from './zone.js';
-import type { Zone, ZoneSource } from './zone.js';
+import { ReadinessView, roundInterval, type Readiness } from './readiness-view.js';
+import { ZoneMembers, type KnownMember, type ZoneMember } from './zone-members.js';
+import { nodeName, type Zone, type ZoneSource } from './zone.js';
 
 /** Milliseconds without a round after which the view is void. A busy process is never that late. */
 const longPause = 10_000;

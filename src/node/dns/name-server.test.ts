@@ -1,14 +1,12 @@
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
-import { connect, createServer } from 'node:net';
-import type { AddressInfo } from 'node:net';
+import { connect, createServer, type AddressInfo } from 'node:net';
 import { decode } from 'dns-packet';
 import { pino } from 'pino';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { eventually } from '../../../harness/deadline.js';
 import { queryFor, sampleSource } from '../../../test/testkit/dns/sample-zone.js';
-import { NameServer } from './name-server.js';
-import type { NameServerOptions } from './name-server.js';
+import { NameServer, type NameServerOptions } from './name-server.js';
 import { tcpLimits } from './tcp-clients.js';
 
 async function start(options: Partial<NameServerOptions> = {}): Promise<NameServer> {

@@ -1,15 +1,12 @@
 import { networkInterfaces } from 'node:os';
 import type { Logger } from 'pino';
 import { RateLimit } from '../../chat/concurrency/rate-limit.js';
-import { Job } from '../../platform/jobs/job.js';
-import type { JobObserver } from '../../platform/jobs/job.js';
+import { Job, type JobObserver } from '../../platform/jobs/job.js';
 import { errorMessage } from '../../platform/text/error-message.js';
-import { listenAddresses, listenProblem } from './listen-addresses.js';
-import type { Interfaces } from './listen-addresses.js';
+import { listenAddresses, listenProblem, type Interfaces } from './listen-addresses.js';
 import { Listener } from './listener.js';
 import { Responder } from './responder.js';
-import { TcpClients } from './tcp-clients.js';
-import type { TcpLimits } from './tcp-clients.js';
+import { TcpClients, type TcpLimits } from './tcp-clients.js';
 import type { ZoneSource } from './zone.js';
 
 /** Milliseconds between looks at the machine's addresses, and between attempts to open a port. */

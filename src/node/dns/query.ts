@@ -1,5 +1,4 @@
-import { DNSSEC_OK, decode } from 'dns-packet';
-import type { DecodedPacket } from 'dns-packet';
+import { DNSSEC_OK, decode, type DecodedPacket } from 'dns-packet';
 
 export const headerBytes = 12;
 /** Real queries have less than 600 bytes, even with padding. */

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
-import { ReadinessView, patience } from './readiness-view.js';
-import type { Readiness } from './readiness-view.js';
+import { ReadinessView, patience, type Readiness } from './readiness-view.js';
 
 const ids = ['a', 'b', 'c', 'd', 'e'];
 const words: Readonly<Record<string, Readiness>> = { r: 'ready', w: 'waiting', l: 'leaving' };

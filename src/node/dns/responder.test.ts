@@ -1,9 +1,7 @@
-import { decode } from 'dns-packet';
-import type { Answer } from 'dns-packet';
+import { decode, type Answer } from 'dns-packet';
 import { describe, expect, it } from 'vitest';
 import { edns, queryFor, sampleNode, sampleSource } from '../../../test/testkit/dns/sample-zone.js';
-import { Responder } from './responder.js';
-import type { Client } from './responder.js';
+import { Responder, type Client } from './responder.js';
 import { responseRates } from './response-limit.js';
 
 /** Time stands still until `clock.now` is changed. */

@@ -1,10 +1,8 @@
 import { answer, refusal } from './answer.js';
 import { ChallengeReader } from './challenge-reader.js';
-import { readQuery } from './query.js';
-import type { Query } from './query.js';
+import { readQuery, type Query } from './query.js';
 import { ResponseLimit } from './response-limit.js';
-import { writeResponse } from './response.js';
-import type { Rcode, Response, Transport } from './response.js';
+import { writeResponse, type Rcode, type Response, type Transport } from './response.js';
 import type { ZoneSource } from './zone.js';
 
 /** `limited`: over the rate limit, and sent to TCP. `dropped`: got no response. */

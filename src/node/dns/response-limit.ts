@@ -1,5 +1,4 @@
-import { RateLimit } from '../../chat/concurrency/rate-limit.js';
-import type { Rate } from '../../chat/concurrency/rate-limit.js';
+import { RateLimit, type Rate } from '../../chat/concurrency/rate-limit.js';
 import { sourceNetwork } from '../../rpc/limits/client-address.js';
 
 /** Resolvers cache, so even a large one stays far below `network`. */

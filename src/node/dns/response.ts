@@ -5,10 +5,9 @@ import {
   RECURSION_DESIRED,
   TRUNCATED_RESPONSE,
   encode,
+  type Answer,
 } from 'dns-packet';
-import type { Answer } from 'dns-packet';
-import { fixedBytes, headerBytes, opcodeMask } from './query.js';
-import type { Query } from './query.js';
+import { fixedBytes, headerBytes, opcodeMask, type Query } from './query.js';
 
 export const rcodes = {
   NOERROR: 0,

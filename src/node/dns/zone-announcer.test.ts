@@ -6,8 +6,7 @@ import { temporaryFolder } from '../../../test/testkit/temporary-folder.js';
 import { readConfig } from '../../config/config.js';
 import type { OwnAddresses } from '../peers/node-directory.js';
 import { peerEndpoints } from '../peers/peer-endpoints.js';
-import { ZoneAnnouncer } from './zone-announcer.js';
-import type { ZoneAnnouncerDependencies } from './zone-announcer.js';
+import { ZoneAnnouncer, type ZoneAnnouncerDependencies } from './zone-announcer.js';
 
 const own = { server: 'alpha.test:8888', web: 'https://alpha.test:443' };
 const named = { server: 'a.chat.test:8888', web: 'https://a.chat.test' };

@@ -1,7 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
-import { Job } from '../../platform/jobs/job.js';
-import type { JobObserver } from '../../platform/jobs/job.js';
+import { Job, type JobObserver } from '../../platform/jobs/job.js';
 import type { Config } from '../../config/config.js';
 import { isLoopback } from '../../transport/network/bind-address.js';
 import type { ServerCertificates } from '../../transport/network/tls-server.js';

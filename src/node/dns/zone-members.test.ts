@@ -2,8 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { temporaryFolder } from '../../../test/testkit/temporary-folder.js';
-import { ZoneMembers } from './zone-members.js';
-import type { KnownMember, ZoneMember } from './zone-members.js';
+import { ZoneMembers, type KnownMember, type ZoneMember } from './zone-members.js';
 
 const member = (id: string, addresses: string[], isConfigured = false): KnownMember => ({
   ...{ id, votes: true },

@@ -3,8 +3,7 @@ import { isIPv4 } from 'node:net';
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { replaceFile } from '../../platform/folder/replace-file.js';
-import { zoneRecordSchema } from '../peers/node-directory.js';
-import type { OwnAddresses } from '../peers/node-directory.js';
+import { zoneRecordSchema, type OwnAddresses } from '../peers/node-directory.js';
 import { isPrivateAddress } from './public-addresses.js';
 
 const memberSchema = zoneRecordSchema.extend({ id: z.string(), votes: z.boolean() });

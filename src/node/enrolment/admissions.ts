@@ -5,8 +5,7 @@ import type { Peers } from '../../cluster/etcd-supervisor/peers.js';
 import { stillRunning } from './enrolments.js';
 import type { JoinContext } from './join-context.js';
 import { JoinError } from './join-error.js';
-import { isPending } from './join-store.js';
-import type { EnrolmentRecord, JoinState } from './join-store.js';
+import { isPending, type EnrolmentRecord, type JoinState } from './join-store.js';
 
 export type Admission =
   | { readonly case: 'admitted'; readonly value: { readonly peers: Peers } }

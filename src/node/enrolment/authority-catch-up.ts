@@ -1,12 +1,15 @@
 // A node that has missed a rotation trusts only an authority whose key a thief may have. So it knows the other nodes by the
 // keys that it has recorded, as they know it. One of those may be the stolen machine, so two have to agree.
 import type { Logger } from 'pino';
-import { areCompatible, isTrusted, rankOf } from '../../cluster/certs/node-credentials.js';
-import type { NodeCredentials } from '../../cluster/certs/node-credentials.js';
+import {
+  areCompatible,
+  isTrusted,
+  rankOf,
+  type NodeCredentials,
+} from '../../cluster/certs/node-credentials.js';
 import type { PkiFolder } from '../../cluster/certs/pki-folder.js';
 import { EngineError } from '../../cluster/etcd-supervisor/engine-error.js';
-import { Job } from '../../platform/jobs/job.js';
-import type { JobObserver } from '../../platform/jobs/job.js';
+import { Job, type JobObserver } from '../../platform/jobs/job.js';
 import type { Condition } from '../conditions/conditions.js';
 
 /** Milliseconds between checks while the member has no leader. */

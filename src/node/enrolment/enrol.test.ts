@@ -1,14 +1,12 @@
 import { once } from 'node:events';
 import { createSecureServer } from 'node:http2';
 import type { AddressInfo } from 'node:net';
-import { create } from '@bufbuild/protobuf';
-import type { MessageInitShape } from '@bufbuild/protobuf';
+import { create, type MessageInitShape } from '@bufbuild/protobuf';
 import { Code, ConnectError } from '@connectrpc/connect';
 import { connectNodeAdapter } from '@connectrpc/connect-node';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { freeStartPort } from '../../../harness/free-port.js';
-import { EnrolledSchema, JoinService } from '../../api/holdfast/internal/v1/join_pb.js';
-import type { EnrolRequest } from '../../api/holdfast/internal/v1/join_pb.js';
+import { EnrolledSchema, JoinService, type EnrolRequest } from '../../api/holdfast/internal/v1/join_pb.js';
 import { makeAuthority, makeNodeCertificate } from '../../cluster/certs/certificate-maker.js';
 import { keyFingerprint } from '../../cluster/certs/node-certificate.js';
 import { oldestServedSchema } from '../../chat/store-access/schema.js';

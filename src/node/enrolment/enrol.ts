@@ -1,8 +1,7 @@
 import type { Enrolled, JoinMember } from '../../api/holdfast/internal/v1/join_pb.js';
 import { newestSchema, oldestServedSchema } from '../../chat/store-access/schema.js';
 import { addsBesideDead, has, parseVersion } from '../../cluster/etcd-supervisor/etcd-version.js';
-import { parseAddress } from '../../cluster/etcd-supervisor/peers.js';
-import type { Peers } from '../../cluster/etcd-supervisor/peers.js';
+import { parseAddress, type Peers } from '../../cluster/etcd-supervisor/peers.js';
 import { version } from '../../process/version.js';
 import { askCluster } from './join-client.js';
 import { JoinError } from './join-error.js';

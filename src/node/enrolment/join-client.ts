@@ -1,10 +1,8 @@
 import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import type { LookupFunction } from 'node:net';
-import { connect } from 'node:tls';
-import type { ConnectionOptions, TLSSocket } from 'node:tls';
-import { Code, ConnectError, createClient } from '@connectrpc/connect';
-import type { Client } from '@connectrpc/connect';
+import { connect, type ConnectionOptions, type TLSSocket } from 'node:tls';
+import { Code, ConnectError, createClient, type Client } from '@connectrpc/connect';
 import { createGrpcTransport } from '@connectrpc/connect-node';
 import { JoinService } from '../../api/holdfast/internal/v1/join_pb.js';
 import { keyFingerprint } from '../../cluster/certs/node-certificate.js';

@@ -1,6 +1,5 @@
 import type { JoinOutlook } from '../pki/node-keys.js';
-import { isPending } from './join-store.js';
-import type { EnrolmentRecord, JoinStore } from './join-store.js';
+import { isPending, type EnrolmentRecord, type JoinStore } from './join-store.js';
 
 /** Milliseconds for which an unused token shows that a machine is about to join. */
 const freshTime = 10 * 60_000;

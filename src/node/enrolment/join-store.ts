@@ -1,9 +1,7 @@
 import { z } from 'zod';
 import type { EtcdClient } from '../../cluster/etcd-client/etcd-client.js';
-import { put, unchanged } from '../../cluster/etcd-client/txn-operations.js';
-import type { TxnCompare } from '../../cluster/etcd-client/txn-operations.js';
-import { AuthorityStore, joinPrefix } from '../pki/authority-store.js';
-import type { Issuer } from '../pki/authority-store.js';
+import { put, unchanged, type TxnCompare } from '../../cluster/etcd-client/txn-operations.js';
+import { AuthorityStore, joinPrefix, type Issuer } from '../pki/authority-store.js';
 import { JoinError } from './join-error.js';
 
 const stateKey = `${joinPrefix}state`;

@@ -3,8 +3,7 @@ import type { JoinAudit } from '../../features/workspace/admin/join-audit-log.js
 import { keyFingerprint } from '../../cluster/certs/node-certificate.js';
 import type { JoinContext } from './join-context.js';
 import { JoinError } from './join-error.js';
-import { isPending } from './join-store.js';
-import type { JoinState, TokenRecord } from './join-store.js';
+import { isPending, type JoinState, type TokenRecord } from './join-store.js';
 import { formatJoinToken, hashSecret, secretBytes, tokenId } from './join-token.js';
 
 const maxTokens = 100;

@@ -1,8 +1,6 @@
-import { RateLimit } from '../../chat/concurrency/rate-limit.js';
-import type { Rate } from '../../chat/concurrency/rate-limit.js';
+import { RateLimit, type Rate } from '../../chat/concurrency/rate-limit.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
-import { Job } from '../../platform/jobs/job.js';
-import type { JobObserver } from '../../platform/jobs/job.js';
+import { Job, type JobObserver } from '../../platform/jobs/job.js';
 import { networkOf } from '../../rpc/limits/client-address.js';
 import { Admissions } from './admissions.js';
 import { Enrolments } from './enrolments.js';

@@ -2,8 +2,7 @@
 // An open port alone could belong to another machine or program.
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { createServer } from 'node:net';
-import type { Server, Socket } from 'node:net';
+import { createServer, type Server, type Socket } from 'node:net';
 import { addAbortSignal } from 'node:stream';
 import { JoinError } from './join-error.js';
 import { connectTimeout, describeFailure, dial } from './reachability.js';

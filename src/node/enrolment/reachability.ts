@@ -1,7 +1,6 @@
 import { lookup } from 'node:dns/promises';
 import { once } from 'node:events';
-import { BlockList, connect, isIPv6 } from 'node:net';
-import type { LookupFunction, Socket } from 'node:net';
+import { BlockList, connect, isIPv6, type LookupFunction, type Socket } from 'node:net';
 import { parseAddress } from '../../cluster/etcd-supervisor/peers.js';
 
 /** Milliseconds for resolving a name, connecting and a first response. */

@@ -4,8 +4,7 @@ import type { AdmitResponse } from '../../api/holdfast/internal/v1/join_pb.js';
 import { keyFingerprint } from '../../cluster/certs/node-certificate.js';
 import type { PkiFolder } from '../../cluster/certs/pki-folder.js';
 import type { Peers } from '../../cluster/etcd-supervisor/peers.js';
-import { UnreachableError, askCluster } from './join-client.js';
-import type { JoinTarget } from './join-client.js';
+import { UnreachableError, askCluster, type JoinTarget } from './join-client.js';
 import { JoinError } from './join-error.js';
 
 export type AdmissionOptions = {

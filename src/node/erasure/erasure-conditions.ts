@@ -1,5 +1,4 @@
-import { nodeName } from '../conditions/conditions.js';
-import type { Condition } from '../conditions/conditions.js';
+import { nodeName, type Condition } from '../conditions/conditions.js';
 
 const manual = 'See "When deleted data leaves the disk" in docs/admin/storage.md.';
 

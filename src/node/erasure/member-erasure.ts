@@ -6,18 +6,15 @@
 import type { Logger } from 'pino';
 import { EtcdError } from '../../cluster/etcd-client/etcd-error.js';
 import type { Engine } from '../../cluster/etcd-supervisor/engine.js';
-import { memberStatus } from '../../cluster/etcd-supervisor/member-status.js';
-import type { MemberStatus } from '../../cluster/etcd-supervisor/member-status.js';
-import { Job } from '../../platform/jobs/job.js';
-import type { JobObserver } from '../../platform/jobs/job.js';
+import { memberStatus, type MemberStatus } from '../../cluster/etcd-supervisor/member-status.js';
+import { Job, type JobObserver } from '../../platform/jobs/job.js';
 import { dataPrefix } from '../../storage/etcd/etcd-store.js';
 import { Keyspace } from '../../storage/etcd/keyspace.js';
 import { encodePadding, nothingDeletedKey } from '../../storage/etcd/txn-codec.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { Condition } from '../conditions/conditions.js';
 import { erasureOverdue } from './erasure-conditions.js';
-import { ErasureLedger } from './erasure-ledger.js';
-import type { Place } from './erasure-ledger.js';
+import { ErasureLedger, type Place } from './erasure-ledger.js';
 import { erasureTimes, retryPause } from './erasure-times.js';
 import { MemberFolder } from './member-folder.js';
 

@@ -7,8 +7,7 @@ import type {
   KeyWrite,
   KeyWriteSchema,
 } from '../../api/holdfast/internal/v1/node_pb.js';
-import { StoreError } from '../../storage/kv/store-error.js';
-import type { StoreErrorCode } from '../../storage/kv/store-error.js';
+import { StoreError, type StoreErrorCode } from '../../storage/kv/store-error.js';
 import type { Commit, CommitResult, Write } from '../../storage/kv/store.js';
 
 /** A revision that no key has, so that the check fails. */

@@ -1,13 +1,12 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
-import { OperationStatus } from '../../api/holdfast/internal/v1/node_pb.js';
-import type {
-  ForwardedOperation as OperationMessage,
-  ForwardedOperationSchema,
-  OperationOutcome,
-  OperationOutcomeSchema,
+import {
+  OperationStatus,
+  type ForwardedOperation as OperationMessage,
+  type ForwardedOperationSchema,
+  type OperationOutcome,
+  type OperationOutcomeSchema,
 } from '../../api/holdfast/internal/v1/node_pb.js';
-import { ChatError, reasons } from '../../chat/errors/chat-error.js';
-import type { Reason } from '../../chat/errors/chat-error.js';
+import { ChatError, reasons, type Reason } from '../../chat/errors/chat-error.js';
 import type { Operation } from '../../chat/writer/forwarding/operation.js';
 import type {
   ForwardedOperation,

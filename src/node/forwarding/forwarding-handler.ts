@@ -1,11 +1,12 @@
 import { randomBytes } from 'node:crypto';
 import type { MessageInitShape } from '@bufbuild/protobuf';
-import { CommitRequestSchema, CommitResponseSchema } from '../../api/holdfast/internal/v1/node_pb.js';
-import type {
-  CommitOutcomeSchema,
-  ForwardedCommit,
-  ForwardedOperation,
-  OperationOutcomeSchema,
+import {
+  CommitRequestSchema,
+  CommitResponseSchema,
+  type CommitOutcomeSchema,
+  type ForwardedCommit,
+  type ForwardedOperation,
+  type OperationOutcomeSchema,
 } from '../../api/holdfast/internal/v1/node_pb.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { operationsVersion } from '../../chat/writer/forwarding/operation.js';

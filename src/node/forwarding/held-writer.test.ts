@@ -6,8 +6,7 @@ import type { Outcome, RemoteWriter } from '../../chat/writer/forwarding/remote-
 import { OperationRouter } from '../../chat/writer/operation-router.js';
 import { ForwardingHandler } from './forwarding-handler.js';
 import type { Supervise } from './forwarding-writer.js';
-import { LeaderLink } from './leader-link.js';
-import type { LeaderAddress } from './leader-link.js';
+import { LeaderLink, type LeaderAddress } from './leader-link.js';
 import { WriterLinks } from './writer-links.js';
 
 const commitSecret = 'secret';

@@ -4,8 +4,7 @@ import { StoreError } from '../../storage/kv/store-error.js';
 import type { Commit, CommitResult } from '../../storage/kv/store.js';
 import type { NodeAddress, NodeClient } from '../peers/node-client.js';
 import { ForwardingClient } from './forwarding-client.js';
-import { ForwardingWriter } from './forwarding-writer.js';
-import type { Supervise } from './forwarding-writer.js';
+import { ForwardingWriter, type Supervise } from './forwarding-writer.js';
 
 /**
  * Milliseconds without an answer after which the stream is replaced. Its connection may be lost without an

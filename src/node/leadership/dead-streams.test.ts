@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
 import { silentLogger } from '../../../test/testkit/domain/test-chat.js';
-import { DeadStreams } from './dead-streams.js';
-import type { VoterContact } from './dead-streams.js';
+import { DeadStreams, type VoterContact } from './dead-streams.js';
 
 const all = (contact: VoterContact) => Array<VoterContact>(4).fill(contact);
 

@@ -1,13 +1,15 @@
 import type { Logger } from 'pino';
 import type { Engine } from '../../cluster/etcd-supervisor/engine.js';
 import type { ClusterMember } from '../../cluster/etcd-supervisor/membership.js';
-import { Job } from '../../platform/jobs/job.js';
-import type { JobObserver } from '../../platform/jobs/job.js';
+import { Job, type JobObserver } from '../../platform/jobs/job.js';
 import { Fitness } from './fitness.js';
-import { askCandidacies } from './leader-placement.js';
-import type { Candidacies, Candidacy, LeaderPlacement } from './leader-placement.js';
-import { SelfChecks } from './self-checks.js';
-import type { SelfChecksDependencies } from './self-checks.js';
+import {
+  askCandidacies,
+  type Candidacies,
+  type Candidacy,
+  type LeaderPlacement,
+} from './leader-placement.js';
+import { SelfChecks, type SelfChecksDependencies } from './self-checks.js';
 import { StepAside } from './step-aside.js';
 import { Takeover } from './takeover.js';
 import { compareVitals } from './vitals.js';

@@ -1,7 +1,6 @@
 import { backOffDelay } from '../../platform/retry/back-off.js';
 import type { Condition } from '../conditions/conditions.js';
-import { checks, needsLeader } from './vitals.js';
-import type { Check, Finding } from './vitals.js';
+import { checks, needsLeader, type Check, type Finding } from './vitals.js';
 
 /** Milliseconds of service without a finding until a node is fit again. */
 const recovery = 10_000;

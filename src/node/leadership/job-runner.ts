@@ -1,5 +1,4 @@
-import { NodeFitness, NodeHealth, NodeRole } from '../../api/holdfast/v1/cluster_pb.js';
-import type { Node } from '../../api/holdfast/v1/cluster_pb.js';
+import { NodeFitness, NodeHealth, NodeRole, type Node } from '../../api/holdfast/v1/cluster_pb.js';
 
 type Peer = Pick<Node, 'id' | 'health' | 'fitness' | 'role'> & {
   readonly conditions: readonly { readonly id: string }[];

@@ -1,9 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
-import { LeaderPlacement } from './leader-placement.js';
-import type { Candidacy } from './leader-placement.js';
-import { quorumTime } from './topology.js';
-import type { Topology } from './topology.js';
+import { LeaderPlacement, type Candidacy } from './leader-placement.js';
+import { quorumTime, type Topology } from './topology.js';
 
 type Distance = (from: number, to: number) => number;
 

@@ -1,9 +1,7 @@
 import type { Logger } from 'pino';
 import type { MemberStatus } from '../../cluster/etcd-supervisor/member-status.js';
-import { PlacementPolicy } from './placement-policy.js';
-import type { LastMove } from './placement-policy.js';
-import { byQuorumTime, quorumTime, without } from './topology.js';
-import type { Topology } from './topology.js';
+import { PlacementPolicy, type LastMove } from './placement-policy.js';
+import { byQuorumTime, quorumTime, without, type Topology } from './topology.js';
 import type { Vitals } from './vitals.js';
 
 /** Raft entries that a successor may lack. The leader accepts no writes while the successor catches up. */

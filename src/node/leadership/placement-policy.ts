@@ -1,6 +1,5 @@
 import { backOffDelay } from '../../platform/retry/back-off.js';
-import { byQuorumTime, quorumTime } from './topology.js';
-import type { Topology } from './topology.js';
+import { byQuorumTime, quorumTime, type Topology } from './topology.js';
 
 /** What a move must save: milliseconds, further multiples of the leader's lag, and a part of its quorum time. */
 const margins = { absolute: 10, lag: 4, relative: 0.3 };

@@ -1,6 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { RaftPortGuard, checkRaftPort } from './raft-port-guard.js';
-import type { PortState } from './raft-port-guard.js';
+import { RaftPortGuard, checkRaftPort, type PortState } from './raft-port-guard.js';
 
 type World = { leads: boolean; serving: boolean; quorum: boolean; port: PortState };
 

@@ -3,11 +3,9 @@ import { quorumRead } from '../../cluster/etcd-client/quorum-read.js';
 import type { SyncTotals } from '../../cluster/etcd-client/sync-totals.js';
 import { deleteKey } from '../../cluster/etcd-client/txn-operations.js';
 import type { Engine } from '../../cluster/etcd-supervisor/engine.js';
-import { sameMoment } from '../../cluster/etcd-supervisor/member-status.js';
-import type { MemberStatus } from '../../cluster/etcd-supervisor/member-status.js';
+import { sameMoment, type MemberStatus } from '../../cluster/etcd-supervisor/member-status.js';
 import { TimedWork } from './timed-work.js';
-import { VitalsWindow, mapChecks } from './vitals.js';
-import type { Vitals } from './vitals.js';
+import { VitalsWindow, mapChecks, type Vitals } from './vitals.js';
 
 /** Milliseconds for one request to the member. */
 const deadline = 3_000;

@@ -3,8 +3,7 @@
 import type { Logger } from 'pino';
 import { Attempts } from './attempts.js';
 import type { Candidacies, Candidacy } from './leader-placement.js';
-import { slowestUpTo } from './vitals.js';
-import type { Vitals } from './vitals.js';
+import { slowestUpTo, type Vitals } from './vitals.js';
 
 /** Steps with slow requests and without a good response from the leader's node. */
 const neededStrikes = 3;

@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { VitalsWindow, checks, compareVitals, mapChecks } from './vitals.js';
-import type { Vitals } from './vitals.js';
+import { VitalsWindow, checks, compareVitals, mapChecks, type Vitals } from './vitals.js';
 
 const quick = mapChecks(() => 2);
 const times = <T>(count: number, one: T) => Array.from({ length: count }, () => one);

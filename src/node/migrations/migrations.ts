@@ -1,8 +1,7 @@
 // Every schema that a release has written, oldest first. Append to this list, and never change an entry.
 // Most schemas need no step, because records have defaults for the fields that they lack. Two migrations follow the data
 // instead of its schema, and run where they find it: `StickerNotes` and `TlsMove`.
-import { deleteKey } from '../../cluster/etcd-client/txn-operations.js';
-import type { TxnOperation } from '../../cluster/etcd-client/txn-operations.js';
+import { deleteKey, type TxnOperation } from '../../cluster/etcd-client/txn-operations.js';
 import { nothingDeletedKey } from '../../storage/etcd/txn-codec.js';
 
 type Migration = {

@@ -1,5 +1,4 @@
-import { Metadata, experimental, status } from '@grpc/grpc-js';
-import type { ChannelOptions } from '@grpc/grpc-js';
+import { Metadata, experimental, status, type ChannelOptions } from '@grpc/grpc-js';
 import type { AddressBook } from '../../cluster/names/address-book.js';
 
 const scheme = 'holdfast-node';

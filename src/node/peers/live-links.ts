@@ -8,8 +8,8 @@ import {
   ShareLiveRequestSchema,
   StreamLiveRequestSchema,
   StreamLiveResponseSchema,
+  type ShareLiveRequest,
 } from '../../api/holdfast/internal/v1/node_pb.js';
-import type { ShareLiveRequest } from '../../api/holdfast/internal/v1/node_pb.js';
 import { decodeBinary, encodeBinary } from '../../platform/protobuf/binary.js';
 import type { DuplexHandler } from '../../rpc/route.js';
 import type { NodeAddress, NodeClient } from './node-client.js';

@@ -1,25 +1,29 @@
 import { isIP } from 'node:net';
-import { checkServerIdentity } from 'node:tls';
-import type { PeerCertificate } from 'node:tls';
+import { checkServerIdentity, type PeerCertificate } from 'node:tls';
 import type { DescMethod } from '@bufbuild/protobuf';
-import { Client, Metadata, connectivityState, credentials } from '@grpc/grpc-js';
-import type { ChannelCredentials, ClientDuplexStream, ClientReadableStream } from '@grpc/grpc-js';
+import {
+  Client,
+  Metadata,
+  connectivityState,
+  credentials,
+  type ChannelCredentials,
+  type ClientDuplexStream,
+  type ClientReadableStream,
+} from '@grpc/grpc-js';
 import {
   GetNodeRequestSchema,
   GetNodeResponseSchema,
   NodeService,
+  type GetNodeResponse,
 } from '../../api/holdfast/internal/v1/node_pb.js';
-import type { GetNodeResponse } from '../../api/holdfast/internal/v1/node_pb.js';
 import type { Node } from '../../api/holdfast/v1/cluster_pb.js';
-import { needsDns } from '../../cluster/names/address-book.js';
-import type { AddressBook } from '../../cluster/names/address-book.js';
+import { needsDns, type AddressBook } from '../../cluster/names/address-book.js';
 import { decodeBinary, encodeBinary } from '../../platform/protobuf/binary.js';
 import { nodeWindow } from '../../rpc/limits/receive-windows.js';
 import type { NodeIdentity } from '../../rpc/node-view.js';
 import { hostOf } from '../../transport/network/bind-address.js';
 import { throughBook } from './book-resolver.js';
-import { mutualTlsCredentials } from '../../transport/peer-channel/mutual-tls.js';
-import type { NodeCertificate } from '../../transport/peer-channel/mutual-tls.js';
+import { mutualTlsCredentials, type NodeCertificate } from '../../transport/peer-channel/mutual-tls.js';
 import { peerHeaders } from '../../transport/peer-channel/peer-headers.js';
 import { PskCredentials } from '../../transport/peer-channel/psk-credentials.js';
 

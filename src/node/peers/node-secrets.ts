@@ -3,8 +3,7 @@ import { z } from 'zod';
 import type { KeyValue } from '../../cluster/etcd-client/api/mvccpb/kv_pb.js';
 import type { EtcdClient } from '../../cluster/etcd-client/etcd-client.js';
 import { prefixRange } from '../../cluster/etcd-client/prefix-range.js';
-import { deleteKey, put, unchanged } from '../../cluster/etcd-client/txn-operations.js';
-import type { TxnOperation } from '../../cluster/etcd-client/txn-operations.js';
+import { deleteKey, put, unchanged, type TxnOperation } from '../../cluster/etcd-client/txn-operations.js';
 import type { SecretPair } from '../../rpc/node-view.js';
 
 export const secretPrefix = 's/';

@@ -18,8 +18,7 @@ import { coreNodeRoutes } from '../routes/node-routes.js';
 import type { ServerContext } from '../../rpc/request-context.js';
 import { RequestLog } from '../../rpc/request-log.js';
 import { duplex } from '../../rpc/route.js';
-import { NodeClient } from './node-client.js';
-import type { Authorities, NodeAddress } from './node-client.js';
+import { NodeClient, type Authorities, type NodeAddress } from './node-client.js';
 import { PeerAccess } from './peer-access.js';
 import type { TokenBearer } from './process-tokens.js';
 

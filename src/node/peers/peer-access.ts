@@ -1,5 +1,4 @@
-import { constants } from 'node:http2';
-import type { Http2Stream } from 'node:http2';
+import { constants, type Http2Stream } from 'node:http2';
 import { isSameBytes } from '../../platform/text/same-bytes.js';
 import type { PeerCaller, PeerGate, SecretPair } from '../../rpc/node-view.js';
 import type { NodeDirectory } from './node-directory.js';

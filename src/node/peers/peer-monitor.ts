@@ -1,21 +1,21 @@
 import { create, toBinary } from '@bufbuild/protobuf';
-import { GetNodeRequestSchema, NodeService } from '../../api/holdfast/internal/v1/node_pb.js';
-import type { SettingDigests } from '../../api/holdfast/internal/v1/node_pb.js';
-import { NodeHealth } from '../../api/holdfast/v1/cluster_pb.js';
-import type { Node } from '../../api/holdfast/v1/cluster_pb.js';
+import {
+  GetNodeRequestSchema,
+  NodeService,
+  type SettingDigests,
+} from '../../api/holdfast/internal/v1/node_pb.js';
+import { NodeHealth, type Node } from '../../api/holdfast/v1/cluster_pb.js';
 import type { ClusterMember } from '../../cluster/etcd-supervisor/membership.js';
 import type { PeerClient } from '../../cluster/etcd-supervisor/peer-client.js';
 import type { OtherNode } from '../../features/paging/monitors/node-reports.js';
-import { Job } from '../../platform/jobs/job.js';
-import type { JobObserver } from '../../platform/jobs/job.js';
+import { Job, type JobObserver } from '../../platform/jobs/job.js';
 import type { NodeIdentity } from '../../rpc/node-view.js';
 import type { ClockSample } from '../clock/majority-time.js';
 import type { ServiceClock } from '../clock/service-clock.js';
 import { hostOf } from '../../transport/network/bind-address.js';
 import type { NodeAddress, NodeClient } from './node-client.js';
 import type { NodeDirectory } from './node-directory.js';
-import { hasPrivatePort, peerEndpoints } from './peer-endpoints.js';
-import type { PeerEndpoint } from './peer-endpoints.js';
+import { hasPrivatePort, peerEndpoints, type PeerEndpoint } from './peer-endpoints.js';
 import { RoundTripWindow } from './round-trip-window.js';
 
 /** Milliseconds between rounds: until the time is known, while something is wrong or unmeasured, and otherwise. */

@@ -2,8 +2,7 @@
 // token that exists only in the memory of its process. It announces the token's hash in etcd, which a copy of a folder cannot.
 import type { EtcdClient } from '../../cluster/etcd-client/etcd-client.js';
 import type { Condition } from '../conditions/conditions.js';
-import { hashOfToken, readNodeRecord } from './node-directory.js';
-import type { NodeDirectory, NodeRecord } from './node-directory.js';
+import { hashOfToken, readNodeRecord, type NodeDirectory, type NodeRecord } from './node-directory.js';
 
 /** What a request claims. */
 export type TokenBearer = {

@@ -1,6 +1,5 @@
 import { once } from 'node:events';
-import { Socket, connect, createServer } from 'node:net';
-import type { AddressInfo, Server } from 'node:net';
+import { Socket, connect, createServer, type AddressInfo, type Server } from 'node:net';
 import { connect as connectTls, createServer as createTlsServer } from 'node:tls';
 import { pino } from 'pino';
 import { expect, it, onTestFinished, vi } from 'vitest';

@@ -1,7 +1,6 @@
 import type { Logger } from 'pino';
 import type { ClusterMember } from '../../cluster/etcd-supervisor/membership.js';
-import { randomSecret } from './node-secrets.js';
-import type { NodeSecrets, StoredSecrets } from './node-secrets.js';
+import { randomSecret, type NodeSecrets, type StoredSecrets } from './node-secrets.js';
 
 /** Milliseconds between the steps of a rotation, in which every node that works reads the secrets several times. */
 export const stepTime = 5_000;

@@ -10,11 +10,9 @@ import { PkiFolder } from '../../cluster/certs/pki-folder.js';
 import { put, unchanged } from '../../cluster/etcd-client/txn-operations.js';
 import { RepairStore } from '../../cluster/repair/repair-store.js';
 import { AuthorityRotation } from './authority-rotation.js';
-import { AuthorityStore, joinPrefix } from './authority-store.js';
-import type { Rotation } from './authority-store.js';
+import { AuthorityStore, joinPrefix, type Rotation } from './authority-store.js';
 import { MemberOutages } from './member-outages.js';
-import { NodeKeys } from './node-keys.js';
-import type { JoinOutlook } from './node-keys.js';
+import { NodeKeys, type JoinOutlook } from './node-keys.js';
 import { reissue } from './reissue.js';
 
 vi.setConfig({ testTimeout: 60_000 });

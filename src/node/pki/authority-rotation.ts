@@ -15,13 +15,21 @@ import { dataPrefix } from '../../storage/etcd/etcd-store.js';
 import { Keyspace } from '../../storage/etcd/keyspace.js';
 import { hostOf } from '../../transport/network/bind-address.js';
 import { requestSecretRotation } from '../peers/node-secrets.js';
-import { joinPrefix, markUnaudited } from './authority-store.js';
-import type { AuthorityStore, Rotation, StoredAuthority } from './authority-store.js';
-import { absenceTime } from './member-outages.js';
-import type { MemberOutages } from './member-outages.js';
+import {
+  joinPrefix,
+  markUnaudited,
+  type AuthorityStore,
+  type Rotation,
+  type StoredAuthority,
+} from './authority-store.js';
+import { absenceTime, type MemberOutages } from './member-outages.js';
 import type { Census, KeyedMember, NodeKeys } from './node-keys.js';
-import { findRestartObstacle, findStartObstacle, unexplainedStall } from './rotation-obstacles.js';
-import type { Obstacle } from './rotation-obstacles.js';
+import {
+  findRestartObstacle,
+  findStartObstacle,
+  unexplainedStall,
+  type Obstacle,
+} from './rotation-obstacles.js';
 
 /**
  * Milliseconds for which nothing must stand in the way before a rotation begins by itself: usually, and while the operator

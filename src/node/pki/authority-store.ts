@@ -1,8 +1,13 @@
 import { z } from 'zod';
 import type { Credentials } from '../../cluster/certs/certificate-maker.js';
 import type { EtcdClient } from '../../cluster/etcd-client/etcd-client.js';
-import { deleteKey, put, unchanged } from '../../cluster/etcd-client/txn-operations.js';
-import type { TxnCompare, TxnOperation } from '../../cluster/etcd-client/txn-operations.js';
+import {
+  deleteKey,
+  put,
+  unchanged,
+  type TxnCompare,
+  type TxnOperation,
+} from '../../cluster/etcd-client/txn-operations.js';
 
 /** Outside the store's keys, so no export or backup has it. */
 const authorityKey = 'p/authority';

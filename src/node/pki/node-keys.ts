@@ -4,12 +4,16 @@ import { z } from 'zod';
 import { keyFingerprint } from '../../cluster/certs/node-certificate.js';
 import type { EtcdClient } from '../../cluster/etcd-client/etcd-client.js';
 import { EtcdError } from '../../cluster/etcd-client/etcd-error.js';
-import { deleteKey, put, unchanged } from '../../cluster/etcd-client/txn-operations.js';
-import type { TxnCompare, TxnOperation } from '../../cluster/etcd-client/txn-operations.js';
+import {
+  deleteKey,
+  put,
+  unchanged,
+  type TxnCompare,
+  type TxnOperation,
+} from '../../cluster/etcd-client/txn-operations.js';
 import type { ClusterMember, Membership } from '../../cluster/etcd-supervisor/membership.js';
 import { RepairStore } from '../../cluster/repair/repair-store.js';
-import { nodePrefix } from '../peers/node-directory.js';
-import type { NodeDirectory } from '../peers/node-directory.js';
+import { nodePrefix, type NodeDirectory } from '../peers/node-directory.js';
 
 const recordKey = 'p/keys';
 const deadline = 3_000;

@@ -6,16 +6,16 @@ import { checkAddresses, isMoving } from '../../cluster/etcd-supervisor/address-
 import { EngineError } from '../../cluster/etcd-supervisor/engine-error.js';
 import type { EngineLogger } from '../../cluster/etcd-supervisor/engine-logger.js';
 import type { Engine } from '../../cluster/etcd-supervisor/engine.js';
-import { planForMembers } from '../../cluster/etcd-supervisor/formation.js';
-import type { StartPlan } from '../../cluster/etcd-supervisor/formation.js';
+import { planForMembers, type StartPlan } from '../../cluster/etcd-supervisor/formation.js';
 import { removed } from '../../cluster/etcd-supervisor/member.js';
 import type { FolderRecord } from '../../cluster/etcd-supervisor/node-folder.js';
-import { damagedPath, repairNoticeSchema } from '../../cluster/etcd-supervisor/peer-client.js';
-import type {
-  ClusterView,
-  DamagedNode,
-  PeerClient,
-  RepairNotice,
+import {
+  damagedPath,
+  repairNoticeSchema,
+  type ClusterView,
+  type DamagedNode,
+  type PeerClient,
+  type RepairNotice,
 } from '../../cluster/etcd-supervisor/peer-client.js';
 import type { Peers } from '../../cluster/etcd-supervisor/peers.js';
 import { listenOnRaftPort } from '../../cluster/etcd-supervisor/raft-port-listener.js';

@@ -1,6 +1,5 @@
 import { Job } from '../../platform/jobs/job.js';
-import { DamagedValue } from '../../storage/kv/damaged-value.js';
-import type { DamageListener } from '../../storage/kv/damaged-value.js';
+import { DamagedValue, type DamageListener } from '../../storage/kv/damaged-value.js';
 import type { ReadRequest, Store } from '../../storage/kv/store.js';
 import type { Condition } from '../conditions/conditions.js';
 import { recordDamaged } from './repair-conditions.js';

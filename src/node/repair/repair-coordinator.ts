@@ -7,8 +7,7 @@ import type { ClusterMember, Membership } from '../../cluster/etcd-supervisor/me
 import type { DamagedNode, PeerClient, RepairNotice } from '../../cluster/etcd-supervisor/peer-client.js';
 import type { Peers } from '../../cluster/etcd-supervisor/peers.js';
 import type { Repair, RepairStore, StoredRepairs } from '../../cluster/repair/repair-store.js';
-import { Job } from '../../platform/jobs/job.js';
-import type { JobObserver } from '../../platform/jobs/job.js';
+import { Job, type JobObserver } from '../../platform/jobs/job.js';
 import { errorMessage } from '../../platform/text/error-message.js';
 
 /** Milliseconds between runs, and for a response on a Raft port. */

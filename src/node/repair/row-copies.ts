@@ -2,8 +2,10 @@ import {
   CheckRowsRequestSchema,
   CheckRowsResponseSchema,
   NodeService,
+  type CheckRowsRequest,
+  type CheckRowsResponse,
+  type RowRead,
 } from '../../api/holdfast/internal/v1/node_pb.js';
-import type { CheckRowsRequest, CheckRowsResponse, RowRead } from '../../api/holdfast/internal/v1/node_pb.js';
 import { decodeBinary, encodeBinary } from '../../platform/protobuf/binary.js';
 import type { EtcdStore } from '../../storage/etcd/etcd-store.js';
 import type { ConfirmRead } from '../../storage/etcd/read-digest.js';
@@ -11,8 +13,7 @@ import { DamagedValue } from '../../storage/kv/damaged-value.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { ReadRequest, Revision } from '../../storage/kv/store.js';
 import type { NodeAddress, NodeClient } from '../peers/node-client.js';
-import { DamagedRows } from './damaged-rows.js';
-import type { CopiesVerdict } from './damaged-rows.js';
+import { DamagedRows, type CopiesVerdict } from './damaged-rows.js';
 
 /** Milliseconds for another node's response. */
 const timeout = 3_000;

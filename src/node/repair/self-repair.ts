@@ -17,12 +17,14 @@ import type { MemberExit } from '../../cluster/etcd-supervisor/member-process.js
 import type { MemberStatus } from '../../cluster/etcd-supervisor/member-status.js';
 import type { DamagedNode } from '../../cluster/etcd-supervisor/peer-client.js';
 import type { Peers } from '../../cluster/etcd-supervisor/peers.js';
-import { readRepairRecord, writeRepairRecord } from '../../cluster/repair/repair-record.js';
-import type { Damage, RepairRecord } from '../../cluster/repair/repair-record.js';
-import { Job } from '../../platform/jobs/job.js';
-import type { JobObserver } from '../../platform/jobs/job.js';
-import { checkMemberFiles } from '../../storage/etcd-files/file-check.js';
-import type { FileCheck } from '../../storage/etcd-files/file-check.js';
+import {
+  readRepairRecord,
+  writeRepairRecord,
+  type Damage,
+  type RepairRecord,
+} from '../../cluster/repair/repair-record.js';
+import { Job, type JobObserver } from '../../platform/jobs/job.js';
+import { checkMemberFiles, type FileCheck } from '../../storage/etcd-files/file-check.js';
 import { snapshotsFolder } from '../../config/backup-config.js';
 import type { Condition } from '../conditions/conditions.js';
 import type { StoredCluster } from '../survivor/stored-cluster.js';

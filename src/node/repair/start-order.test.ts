@@ -1,7 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { StartOrder } from './start-order.js';
-import { standings } from './testimony.js';
-import type { Reply, Testimony } from './testimony.js';
+import { standings, type Reply, type Testimony } from './testimony.js';
 
 type Nodes = Record<string, Reply>;
 

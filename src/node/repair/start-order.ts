@@ -3,8 +3,7 @@
 // winner needs the vote of each, and no member votes for a log that is older than its own.
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Logger } from 'pino';
-import { standings } from './testimony.js';
-import type { Reply, Testimony } from './testimony.js';
+import { standings, type Reply, type Testimony } from './testimony.js';
 
 /** Milliseconds between requests. */
 const pause = 200;

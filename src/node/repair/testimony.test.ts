@@ -1,8 +1,13 @@
 import { expect, it } from 'vitest';
-import { clipSpans, mergeSpans } from '../../storage/etcd-files/term-spans.js';
-import type { TermSpan } from '../../storage/etcd-files/term-spans.js';
-import { compareHistories, isRewound, isRolledBack, parseTestimony, standings } from './testimony.js';
-import type { Testimony } from './testimony.js';
+import { clipSpans, mergeSpans, type TermSpan } from '../../storage/etcd-files/term-spans.js';
+import {
+  compareHistories,
+  isRewound,
+  isRolledBack,
+  parseTestimony,
+  standings,
+  type Testimony,
+} from './testimony.js';
 
 const progress = { memberId: 'a1', starts: 4, startId: 'now', index: 50 };
 const testimony = (spans: TermSpan[], standing: number = standings.starting): Testimony => ({

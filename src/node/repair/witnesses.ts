@@ -3,8 +3,7 @@
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { status } from '@grpc/grpc-js';
-import type { ServiceError } from '@grpc/grpc-js';
+import { status, type ServiceError } from '@grpc/grpc-js';
 import type { Logger } from 'pino';
 import {
   NodeService,
@@ -14,20 +13,28 @@ import {
 import { etcdFolder } from '../../cluster/etcd-supervisor/member-flags.js';
 import type { MemberStatus } from '../../cluster/etcd-supervisor/member-status.js';
 import type { Damage } from '../../cluster/repair/repair-record.js';
-import { Job } from '../../platform/jobs/job.js';
-import type { JobObserver } from '../../platform/jobs/job.js';
+import { Job, type JobObserver } from '../../platform/jobs/job.js';
 import { decodeBinary, encodeBinary } from '../../platform/protobuf/binary.js';
 import type { SecretPair } from '../../rpc/node-view.js';
-import { checkLog } from '../../storage/etcd-files/log-check.js';
-import type { LogSummary } from '../../storage/etcd-files/log-check.js';
-import { clipSpans, mergeSpans, spansConflict } from '../../storage/etcd-files/term-spans.js';
-import type { TermSpan } from '../../storage/etcd-files/term-spans.js';
+import { checkLog, type LogSummary } from '../../storage/etcd-files/log-check.js';
+import { clipSpans, mergeSpans, spansConflict, type TermSpan } from '../../storage/etcd-files/term-spans.js';
 import type { NodeAddress, NodeClient } from '../peers/node-client.js';
 import { StartOrder } from './start-order.js';
-import { compareHistories, isRewound, isRolledBack, parseTestimony, standings } from './testimony.js';
-import type { Reply, Testimony } from './testimony.js';
-import { readWitnessRecord, writeWitnessRecord } from './witness-record.js';
-import type { Contacts, WitnessRecord } from './witness-record.js';
+import {
+  compareHistories,
+  isRewound,
+  isRolledBack,
+  parseTestimony,
+  standings,
+  type Reply,
+  type Testimony,
+} from './testimony.js';
+import {
+  readWitnessRecord,
+  writeWitnessRecord,
+  type Contacts,
+  type WitnessRecord,
+} from './witness-record.js';
 
 /** Milliseconds between runs, between exchanges while there is a leader, and for a response. */
 const interval = 1_000;

@@ -1,8 +1,7 @@
 import { AuthorityService, RotationStep } from '../../api/holdfast/internal/v1/authority_pb.js';
 import type { Chat } from '../../features/create-chat.js';
 import { operatorOnly } from '../../rpc/auth/policies.js';
-import { unary } from '../../rpc/route.js';
-import type { Routes } from '../../rpc/route.js';
+import { unary, type Routes } from '../../rpc/route.js';
 import type { NodeServer } from './node-server.js';
 
 const { method } = AuthorityService;

@@ -1,8 +1,7 @@
 import { AcmeError } from '../../adapters/acme/certificate-authority.js';
 import { CertificateService } from '../../api/holdfast/internal/v1/certificate_pb.js';
 import { operatorOnly } from '../../rpc/auth/policies.js';
-import { unary } from '../../rpc/route.js';
-import type { Routes } from '../../rpc/route.js';
+import { unary, type Routes } from '../../rpc/route.js';
 import type { NodeServer } from './node-server.js';
 
 const { method } = CertificateService;

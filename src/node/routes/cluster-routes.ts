@@ -1,6 +1,5 @@
 import { timestampFromMs } from '@bufbuild/protobuf/wkt';
-import { ClusterService, NodeRole } from '../../api/holdfast/v1/cluster_pb.js';
-import type { ConditionDelivery } from '../../api/holdfast/v1/cluster_pb.js';
+import { ClusterService, NodeRole, type ConditionDelivery } from '../../api/holdfast/v1/cluster_pb.js';
 import { within } from '../../chat/concurrency/within.js';
 import { maxPageSize } from '../../chat/pagination/pagination.js';
 import type { Chat } from '../../features/create-chat.js';
@@ -10,8 +9,7 @@ import type { BackupSchedule } from '../../model/types.js';
 import { authenticate } from '../../rpc/auth/authenticate.js';
 import { actorOf, anybody, sessionOrOperator } from '../../rpc/auth/policies.js';
 import type { RequestContext } from '../../rpc/request-context.js';
-import { unary } from '../../rpc/route.js';
-import type { Routes } from '../../rpc/route.js';
+import { unary, type Routes } from '../../rpc/route.js';
 import { withLocalReads } from '../../storage/kv/read-barrier.js';
 import type { ListedCondition } from '../conditions/conditions.js';
 import type { NodeStatus } from '../status/cluster.js';

@@ -3,8 +3,7 @@ import { ChatError } from '../../chat/errors/chat-error.js';
 import type { Chat } from '../../features/create-chat.js';
 import { anybody } from '../../rpc/auth/policies.js';
 import { joinRequest } from './join-request.js';
-import { unary } from '../../rpc/route.js';
-import type { Routes } from '../../rpc/route.js';
+import { unary, type Routes } from '../../rpc/route.js';
 import type { NodeServer } from './node-server.js';
 
 const { method } = JoinService;

@@ -2,8 +2,7 @@ import { JoinTokenService } from '../../api/holdfast/internal/v1/join_token_pb.j
 import type { Chat } from '../../features/create-chat.js';
 import { operatorOnly } from '../../rpc/auth/policies.js';
 import { tokenRequest } from './join-request.js';
-import { unary } from '../../rpc/route.js';
-import type { Routes } from '../../rpc/route.js';
+import { unary, type Routes } from '../../rpc/route.js';
 import type { NodeServer } from './node-server.js';
 
 const { method } = JoinTokenService;

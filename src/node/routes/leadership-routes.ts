@@ -1,7 +1,6 @@
 import { LeadershipService } from '../../api/holdfast/internal/v1/leadership_pb.js';
 import { operatorOnly } from '../../rpc/auth/policies.js';
-import { unary } from '../../rpc/route.js';
-import type { Routes } from '../../rpc/route.js';
+import { unary, type Routes } from '../../rpc/route.js';
 import type { NodeServer } from './node-server.js';
 
 const maxSeconds = 24 * 3_600;

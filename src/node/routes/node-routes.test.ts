@@ -3,8 +3,7 @@ import { expect, it } from 'vitest';
 import { NodeService, ReadPieceRequestSchema } from '../../api/holdfast/internal/v1/node_pb.js';
 import { NodeHealth } from '../../api/holdfast/v1/cluster_pb.js';
 import { BlobError } from '../../storage/blobs/blob-store.js';
-import { RequestContext } from '../../rpc/request-context.js';
-import type { ServerContext } from '../../rpc/request-context.js';
+import { RequestContext, type ServerContext } from '../../rpc/request-context.js';
 import type { StreamRoute } from '../../rpc/route.js';
 import { coreNodeRoutes } from './node-routes.js';
 

@@ -1,11 +1,13 @@
-import { NodeService } from '../../api/holdfast/internal/v1/node_pb.js';
-import type { Piece as ApiPiece, ShareLiveRequest } from '../../api/holdfast/internal/v1/node_pb.js';
+import {
+  NodeService,
+  type Piece as ApiPiece,
+  type ShareLiveRequest,
+} from '../../api/holdfast/internal/v1/node_pb.js';
 import { NodeHealth } from '../../api/holdfast/v1/cluster_pb.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import type { LiveShare } from '../../chat/presence/live-signals.js';
 import { asRefusal } from '../../features/messaging/files/blob-errors.js';
-import { BlobError } from '../../storage/blobs/blob-store.js';
-import type { Chunk } from '../../storage/blobs/blob-store.js';
+import { BlobError, type Chunk } from '../../storage/blobs/blob-store.js';
 import { clusterNode, policy, runningNode } from '../../rpc/auth/policies.js';
 import { requireNode } from '../../rpc/auth/require-node.js';
 import { apiReadiness } from '../dns/ask-readiness.js';
@@ -17,8 +19,7 @@ import { conditionKey } from '../conditions/conditions.js';
 import { generatorStream } from '../../rpc/generator-stream.js';
 import type { Policy } from '../../rpc/policy.js';
 import type { RequestContext } from '../../rpc/request-context.js';
-import { duplex, stream, unary } from '../../rpc/route.js';
-import type { Routes } from '../../rpc/route.js';
+import { duplex, stream, unary, type Routes } from '../../rpc/route.js';
 import type { LocalChunks } from '../status/cluster.js';
 import type { NodeServer } from './node-server.js';
 

@@ -1,8 +1,7 @@
 import { expect, it } from 'vitest';
 import { NodeFault, NodeHealth, NodeRole, SpaceLevel } from '../../api/holdfast/v1/cluster_pb.js';
 import { conditionKey } from '../conditions/conditions.js';
-import { clusterConditions } from './cluster-conditions.js';
-import type { ClusterView, MemberView } from './cluster-conditions.js';
+import { clusterConditions, type ClusterView, type MemberView } from './cluster-conditions.js';
 
 type Member = Partial<MemberView>;
 

@@ -1,7 +1,6 @@
 import { NodeFault, NodeHealth, NodeRole, SiteLoss, SpaceLevel } from '../../api/holdfast/v1/cluster_pb.js';
 import type { Condition } from '../conditions/conditions.js';
-import { faultsToleratedNow } from './cluster.js';
-import type { NodeStatus } from './cluster.js';
+import { faultsToleratedNow, type NodeStatus } from './cluster.js';
 import { siteStatus } from './site-status.js';
 
 /** What this node knows about a member, which may be itself. */

@@ -2,8 +2,7 @@ import { expect, it } from 'vitest';
 import { NodeHealth, SiteLoss } from '../../api/holdfast/v1/cluster_pb.js';
 import type { ClusterMember } from '../../cluster/etcd-supervisor/membership.js';
 import { nodeRepairing } from '../repair/repair-conditions.js';
-import { collectClusterStatus } from './cluster-status.js';
-import type { ClusterStatusDependencies } from './cluster-status.js';
+import { collectClusterStatus, type ClusterStatusDependencies } from './cluster-status.js';
 
 const sites: Readonly<Record<string, string>> = { a: 'x', b: 'x', c: 'y', d: 'y', e: 'z' };
 const healthy = (id: string) => ({ id, site: sites[id], health: NodeHealth.HEALTHY });

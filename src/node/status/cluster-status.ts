@@ -2,14 +2,12 @@ import { NodeHealth } from '../../api/holdfast/v1/cluster_pb.js';
 import type { Engine } from '../../cluster/etcd-supervisor/engine.js';
 import type { ClusterMember } from '../../cluster/etcd-supervisor/membership.js';
 import type { ClusterConfig } from '../../config/config.js';
-import { encodeCondition } from '../conditions/conditions.js';
-import type { Condition } from '../conditions/conditions.js';
+import { encodeCondition, type Condition } from '../conditions/conditions.js';
 import type { NodeClient } from '../peers/node-client.js';
 import type { NodeDirectory } from '../peers/node-directory.js';
 import type { PeerMonitor } from '../peers/peer-monitor.js';
 import { isUnderRepair } from '../repair/repair-conditions.js';
-import { faultsTolerated, faultsToleratedNow } from './cluster.js';
-import type { ClusterStatus, NodeStatus } from './cluster.js';
+import { faultsTolerated, faultsToleratedNow, type ClusterStatus, type NodeStatus } from './cluster.js';
 import { hasSeat, siteStatus } from './site-status.js';
 
 export type ClusterStatusDependencies = {

@@ -7,8 +7,7 @@ import {
   NodeRole,
   SpaceLevel,
 } from '../../api/holdfast/v1/cluster_pb.js';
-import { nothingMissing } from '../../chat/blob-replication/blob-reconciler.js';
-import type { MissingBlobs } from '../../chat/blob-replication/blob-reconciler.js';
+import { nothingMissing, type MissingBlobs } from '../../chat/blob-replication/blob-reconciler.js';
 import type { Engine } from '../../cluster/etcd-supervisor/engine.js';
 import type { MemberStatus } from '../../cluster/etcd-supervisor/member-status.js';
 import type { SpaceLevel as EngineLevel } from '../../cluster/etcd-supervisor/space.js';
@@ -16,8 +15,7 @@ import { timeZoneData } from '../../platform/time/time-zone.js';
 import { encodeClock } from '../clock/encode-clock.js';
 import type { ServiceClock } from '../clock/service-clock.js';
 import type { ClusterConfig, Config } from '../../config/config.js';
-import { encodeCondition } from '../conditions/conditions.js';
-import type { Conditions } from '../conditions/conditions.js';
+import { encodeCondition, type Conditions } from '../conditions/conditions.js';
 import type { OwnAddresses } from '../peers/node-directory.js';
 import type { PeerMonitor } from '../peers/peer-monitor.js';
 import { build, version } from '../../process/version.js';

@@ -4,12 +4,10 @@ import { readRow } from '../../chat/store-access/read-rows.js';
 import { tables } from '../../chat/tables/tables.js';
 import { etcdFolder } from '../../cluster/etcd-supervisor/member-flags.js';
 import type { FolderRecord } from '../../cluster/etcd-supervisor/node-folder.js';
-import { damagedRecord, readDamage, setAsideName } from '../../cluster/repair/repair-record.js';
-import type { Damage } from '../../cluster/repair/repair-record.js';
+import { damagedRecord, readDamage, setAsideName, type Damage } from '../../cluster/repair/repair-record.js';
 import { checkMemberFiles } from '../../storage/etcd-files/file-check.js';
 import { MemberCopy } from '../../storage/etcd-files/member-copy.js';
-import { isDamage, salvageMember } from '../../storage/etcd-files/salvage.js';
-import type { Salvage } from '../../storage/etcd-files/salvage.js';
+import { isDamage, salvageMember, type Salvage } from '../../storage/etcd-files/salvage.js';
 import { StartError } from '../../process/start-error.js';
 
 /** `loss`: sentences about what was saved, and what is or may be lost. */

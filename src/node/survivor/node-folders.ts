@@ -1,7 +1,6 @@
 import { realpath } from 'node:fs/promises';
 import { join } from 'node:path';
-import { NodeFolder } from '../../cluster/etcd-supervisor/node-folder.js';
-import type { FolderRecord } from '../../cluster/etcd-supervisor/node-folder.js';
+import { NodeFolder, type FolderRecord } from '../../cluster/etcd-supervisor/node-folder.js';
 import { listFolder } from '../../platform/folder/system-entries.js';
 
 /** The record of a node that has had data, even if that is gone. */

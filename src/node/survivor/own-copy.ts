@@ -6,8 +6,7 @@ import type { Peers } from '../../cluster/etcd-supervisor/peers.js';
 import { Job } from '../../platform/jobs/job.js';
 import type { KeySink, MemberFiles } from '../../storage/etcd-files/member-files.js';
 import type { LogPosition } from '../../storage/etcd-files/raft-log.js';
-import { clusterPrefixes, storedCluster } from './stored-cluster.js';
-import type { StoredCluster } from './stored-cluster.js';
+import { clusterPrefixes, storedCluster, type StoredCluster } from './stored-cluster.js';
 
 /** Milliseconds in which a member that starts usually finds its majority, and between attempts to read its files. */
 const firstDelay = 1_000;

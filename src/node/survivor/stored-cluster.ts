@@ -5,10 +5,8 @@ import type { ClusterMember } from '../../cluster/etcd-supervisor/membership.js'
 import { addressOf } from '../../cluster/etcd-supervisor/peer-client.js';
 import type { Peers } from '../../cluster/etcd-supervisor/peers.js';
 import type { MemberFiles } from '../../storage/etcd-files/member-files.js';
-import { decodeNodeRecords, nodePrefix } from '../peers/node-directory.js';
-import type { NodeRecord } from '../peers/node-directory.js';
-import { decodeSecrets, secretPrefix } from '../peers/node-secrets.js';
-import type { StoredSecrets } from '../peers/node-secrets.js';
+import { decodeNodeRecords, nodePrefix, type NodeRecord } from '../peers/node-directory.js';
+import { decodeSecrets, secretPrefix, type StoredSecrets } from '../peers/node-secrets.js';
 
 /** What a member's files say about its cluster: enough to call the other nodes, and to check their calls. */
 export type StoredCluster = {

@@ -5,11 +5,10 @@ import {
   GetNodeRequestSchema,
   GetNodeResponseSchema,
   NodeService,
+  type GetNodeResponse,
 } from '../../api/holdfast/internal/v1/node_pb.js';
-import type { GetNodeResponse } from '../../api/holdfast/internal/v1/node_pb.js';
 import { NodeHealth } from '../../api/holdfast/v1/cluster_pb.js';
-import { PeerClient } from '../../cluster/etcd-supervisor/peer-client.js';
-import type { PeerTransport } from '../../cluster/etcd-supervisor/peer-client.js';
+import { PeerClient, type PeerTransport } from '../../cluster/etcd-supervisor/peer-client.js';
 import { parseAddress } from '../../cluster/etcd-supervisor/peers.js';
 import { hostOf } from '../../transport/network/bind-address.js';
 import type { NodeAddress, NodeClient } from '../peers/node-client.js';

@@ -1,7 +1,12 @@
-import { status } from '@grpc/grpc-js';
-import type { ServiceError } from '@grpc/grpc-js';
-import { BlobError, blockBytes, inBlocks, isBlock } from '../../storage/blobs/blob-store.js';
-import type { BlobStore, Chunk } from '../../storage/blobs/blob-store.js';
+import { status, type ServiceError } from '@grpc/grpc-js';
+import {
+  BlobError,
+  blockBytes,
+  inBlocks,
+  isBlock,
+  type BlobStore,
+  type Chunk,
+} from '../../storage/blobs/blob-store.js';
 import type { ChunkClient } from '../blobs/chunk-client.js';
 import type { NodeAddress } from '../peers/node-client.js';
 

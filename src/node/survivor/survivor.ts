@@ -7,8 +7,7 @@ import { SchemaError, requireKnownSchema } from '../../chat/store-access/schema.
 import { pkiFiles } from '../../cluster/certs/pki-files.js';
 import { prefixRange } from '../../cluster/etcd-client/prefix-range.js';
 import type { ClusterMember } from '../../cluster/etcd-supervisor/membership.js';
-import { NodeFolder } from '../../cluster/etcd-supervisor/node-folder.js';
-import type { FolderRecord } from '../../cluster/etcd-supervisor/node-folder.js';
+import { NodeFolder, type FolderRecord } from '../../cluster/etcd-supervisor/node-folder.js';
 import { PeerClient, openTransport } from '../../cluster/etcd-supervisor/peer-client.js';
 import { AddressBook } from '../../cluster/names/address-book.js';
 import type { Damage } from '../../cluster/repair/repair-record.js';
@@ -21,20 +20,16 @@ import type { Moment } from '../../storage/kv/moment.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import { ChunkClient } from '../blobs/chunk-client.js';
 import { filesFolder } from '../blobs/files-folder.js';
-import { peerTlsOf } from '../../config/config.js';
-import type { Config } from '../../config/config.js';
+import { peerTlsOf, type Config } from '../../config/config.js';
 import { ownFolder } from '../../config/own-folder.js';
 import { NodeClient } from '../peers/node-client.js';
 import { StartError } from '../../process/start-error.js';
 import type { CopyPosition } from './copy-position.js';
-import { readFolderCopy } from './folder-copy.js';
-import type { FolderCopy, FolderCopyOptions, Salvaged } from './folder-copy.js';
+import { readFolderCopy, type FolderCopy, type FolderCopyOptions, type Salvaged } from './folder-copy.js';
 import { newestRecordTime } from './newest-record-time.js';
 import { readMemberRecord } from './node-folders.js';
-import { storedCluster } from './stored-cluster.js';
-import type { StoredCluster } from './stored-cluster.js';
-import { Survey } from './survey.js';
-import type { SurveyedMember } from './survey.js';
+import { storedCluster, type StoredCluster } from './stored-cluster.js';
+import { Survey, type SurveyedMember } from './survey.js';
 import { SurvivorBlobs } from './survivor-blobs.js';
 
 /** etcd writes for a moment when it starts or stops, also without a majority. The pause is in milliseconds. */

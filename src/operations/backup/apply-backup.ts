@@ -1,6 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { restoreStore } from '../../data/backup/restore-store.js';
-import type { RestoreOptions } from '../../data/backup/restore-store.js';
+import { restoreStore, type RestoreOptions } from '../../data/backup/restore-store.js';
 import type { FillOutcome } from '../../data/store-io/fill-store.js';
 import { recordRewind } from '../../data/store-io/record-rewind.js';
 import type { Store } from '../../storage/kv/store.js';

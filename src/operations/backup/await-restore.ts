@@ -5,8 +5,7 @@ import { StoreError } from '../../storage/kv/store-error.js';
 import type { Store } from '../../storage/kv/store.js';
 import type { Config } from '../../config/config.js';
 import { StartError } from '../../process/start-error.js';
-import { readDataState } from './data-state.js';
-import type { DataState } from './data-state.js';
+import { readDataState, type DataState } from './data-state.js';
 
 /** Milliseconds between reads of the store. */
 const pollInterval = 500;

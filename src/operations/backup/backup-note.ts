@@ -1,8 +1,7 @@
 import { readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { readLocalConfig } from '../../config/local-config.js';
-import type { LocalConfigRequest } from '../../config/local-config.js';
+import { readLocalConfig, type LocalConfigRequest } from '../../config/local-config.js';
 
 // A backup of a stopped server can't be reported to it. So the backup command leaves a note in the data
 // folder, and the next start reads it.

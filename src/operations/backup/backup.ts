@@ -6,8 +6,7 @@ import { MissingContent } from '../../data/store-io/missing-content.js';
 import { readLocalConfig } from '../../config/local-config.js';
 import { withDataSource } from '../operator/data-source.js';
 import { version } from '../../process/version.js';
-import { exitStatusOf, wait } from './export-import.js';
-import type { TransferOptions } from './export-import.js';
+import { exitStatusOf, wait, type TransferOptions } from './export-import.js';
 
 export { restoreData } from './restore-data.js';
 export { exitStatusOf };

@@ -3,8 +3,7 @@ import { MarkedFolder, conversionFormat } from '../../platform/folder/marked-fol
 import type { Store } from '../../storage/kv/store.js';
 import type { Config } from '../../config/config.js';
 import { awaitRestore } from './await-restore.js';
-import { readPendingRestore, removePendingRestore } from './pending-restore.js';
-import type { PendingRestore } from './pending-restore.js';
+import { readPendingRestore, removePendingRestore, type PendingRestore } from './pending-restore.js';
 import { RestoreGate } from './restore-gate.js';
 
 /** The steps of a server's start that make its data whole, in their order. All throw StartError or StoreError. */

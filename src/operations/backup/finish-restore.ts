@@ -12,8 +12,7 @@ import type { Config } from '../../config/config.js';
 import { StartError } from '../../process/start-error.js';
 import { applyBackup } from './apply-backup.js';
 import { wait } from './export-import.js';
-import { pendingPaths } from './pending-restore.js';
-import type { PendingRestore } from './pending-restore.js';
+import { pendingPaths, type PendingRestore } from './pending-restore.js';
 
 /** Milliseconds. */
 const retryDelay = 500;

@@ -2,10 +2,14 @@
 // replaced by one of the same length, whose messages say that they were lost.
 import { randomBytes } from 'node:crypto';
 import { isGroupId } from '../../chat/context/ids.js';
-import { decodeMessage, plainMessage, putMessage, readMessage } from '../../chat/message-log/message-log.js';
-import type { StoredMessage } from '../../chat/message-log/message-log.js';
-import { encodeBlock } from '../../chat/packs/pack-block.js';
-import type { PackedRow } from '../../chat/packs/pack-block.js';
+import {
+  decodeMessage,
+  plainMessage,
+  putMessage,
+  readMessage,
+  type StoredMessage,
+} from '../../chat/message-log/message-log.js';
+import { encodeBlock, type PackedRow } from '../../chat/packs/pack-block.js';
 import { PackFiles } from '../../chat/packs/pack-files.js';
 import { blockOf, endOf, firstIn, messageSeries, packOf, senderSeries } from '../../chat/packs/pack-keys.js';
 import { chunksOf, packFileOf, packTables } from '../../chat/packs/pack-tables.js';
@@ -19,8 +23,7 @@ import { noSenders, senderBlock, withAside, withSender } from '../../chat/tables
 import { inOrder } from '../../data/store-io/in-order.js';
 import type { LostPack } from '../../data/store-io/missing-content.js';
 import { MomentReader } from '../../data/store-io/moment-reader.js';
-import { hashOf, inBlocks, putCopy } from '../../storage/blobs/blob-store.js';
-import type { BlobStore } from '../../storage/blobs/blob-store.js';
+import { hashOf, inBlocks, putCopy, type BlobStore } from '../../storage/blobs/blob-store.js';
 import type { Moment } from '../../storage/kv/moment.js';
 import type { Entry, Store } from '../../storage/kv/store.js';
 import { wait } from './export-import.js';

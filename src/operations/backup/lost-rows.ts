@@ -2,8 +2,7 @@
 // with itself again: counts would be wrong otherwise, and no import would accept an export.
 import { maxEdits } from '../../chat/commits/messages/log-commit-builder.js';
 import { firstAnnotation } from '../../chat/commits/messages/message-commit-builder.js';
-import { decodeMessage, putMessage } from '../../chat/message-log/message-log.js';
-import type { StoredMessage } from '../../chat/message-log/message-log.js';
+import { decodeMessage, putMessage, type StoredMessage } from '../../chat/message-log/message-log.js';
 import { PackFiles } from '../../chat/packs/pack-files.js';
 import { PackedStore } from '../../chat/packs/packed-store.js';
 import { fileWrites } from '../../chat/tables/attached-file.js';

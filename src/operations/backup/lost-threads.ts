@@ -1,11 +1,15 @@
 // Rows of threads are lost with a pack if it had more of them than its index holds.
-import { readMessage } from '../../chat/message-log/message-log.js';
-import type { StoredMessage } from '../../chat/message-log/message-log.js';
+import { readMessage, type StoredMessage } from '../../chat/message-log/message-log.js';
 import { read, readRows } from '../../chat/store-access/read-rows.js';
 import { latestFirst } from '../../chat/tables/latest-first.js';
 import { tables } from '../../chat/tables/tables.js';
-import { activitiesBetween, noReplies, replyOf, tailLength } from '../../chat/tables/thread-tables.js';
-import type { ThreadRecord } from '../../chat/tables/thread-tables.js';
+import {
+  activitiesBetween,
+  noReplies,
+  replyOf,
+  tailLength,
+  type ThreadRecord,
+} from '../../chat/tables/thread-tables.js';
 import type { RowOf } from '../../chat/tables/table.js';
 import type { Store, Write } from '../../storage/kv/store.js';
 import { put, readGrouped, replacing } from './row-repair.js';

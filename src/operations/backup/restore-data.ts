@@ -1,18 +1,14 @@
 import { readRewind } from '../../chat/store-access/rewind.js';
-import { checkBackup } from '../../data/backup/read-backup.js';
-import type { CheckedBackup } from '../../data/backup/read-backup.js';
+import { checkBackup, type CheckedBackup } from '../../data/backup/read-backup.js';
 import { RepositoryError } from '../../data/repository/repository-error.js';
 import type { FillOutcome } from '../../data/store-io/fill-store.js';
 import { ImportMarker } from '../../data/store-io/import-marker.js';
 import { FolderError } from '../../platform/folder/folder-error.js';
 import type { Store } from '../../storage/kv/store.js';
-import { readConfig } from '../../config/config.js';
-import type { Config } from '../../config/config.js';
+import { readConfig, type Config } from '../../config/config.js';
 import { applyBackup } from './apply-backup.js';
-import { wait } from './export-import.js';
-import type { TransferOptions } from './export-import.js';
-import { inspectServer, openWhenStarted, stageBackup } from './restore-target.js';
-import type { ServerState } from './restore-target.js';
+import { wait, type TransferOptions } from './export-import.js';
+import { inspectServer, openWhenStarted, stageBackup, type ServerState } from './restore-target.js';
 
 /** Reads a backup from its start. */
 type Open = () => AsyncIterable<Uint8Array>;

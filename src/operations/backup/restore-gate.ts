@@ -16,8 +16,7 @@ import type {
   Snapshot,
   Store,
 } from '../../storage/kv/store.js';
-import { readDataState } from './data-state.js';
-import type { DataState } from './data-state.js';
+import { readDataState, type DataState } from './data-state.js';
 
 /**
  * The store of a server that has started without accounts. Its real data may be on a missing volume, and in a cluster a

@@ -10,8 +10,7 @@ import type { Config } from '../../config/config.js';
 import { openStore } from '../operator/open-store.js';
 import { StartError } from '../../process/start-error.js';
 import { wait } from './export-import.js';
-import { writePendingRestore } from './pending-restore.js';
-import type { PendingRestore } from './pending-restore.js';
+import { writePendingRestore, type PendingRestore } from './pending-restore.js';
 
 /** Milliseconds for a node that has just been started to get a majority. */
 const startTimeout = 20_000;

@@ -14,16 +14,12 @@ import { withPeriod } from '../../platform/text/with-period.js';
 import type { Config } from '../../config/config.js';
 import { ownFolder } from '../../config/own-folder.js';
 import type { Condition, Conditions } from '../../node/conditions/conditions.js';
-import { alertText, stoppedId } from './alert-text.js';
-import type { AlertOrigin, Problem } from './alert-text.js';
-import { commitState } from './commit-state.js';
-import type { CommitSource, CommitState } from './commit-state.js';
+import { alertText, stoppedId, type AlertOrigin, type Problem } from './alert-text.js';
+import { commitState, type CommitSource, type CommitState } from './commit-state.js';
 import { ContactFile } from './contact-file.js';
 import { OutageFile } from './outage-file.js';
-import { isDue, withDeliveries, withProblems, withRecovery } from './outage.js';
-import type { Delivery, Outage } from './outage.js';
-import { Recipients } from './recipients.js';
-import type { OutageAlert, Recipient } from './recipients.js';
+import { isDue, withDeliveries, withProblems, withRecovery, type Delivery, type Outage } from './outage.js';
+import { Recipients, type OutageAlert, type Recipient } from './recipients.js';
 
 /** These conditions say themselves that nothing can be committed. */
 const outageIds: readonly string[] = ['NO_MAJORITY', 'STORE_UNAVAILABLE'];

@@ -2,13 +2,11 @@ import type { Detour } from '../../adapters/outbound-http/dial.js';
 import { requestUrl } from '../../adapters/outbound-http/request-url.js';
 import { read } from '../../chat/store-access/read-rows.js';
 import { tables } from '../../chat/tables/tables.js';
-import { Job } from '../../platform/jobs/job.js';
-import type { JobObserver, JobResult } from '../../platform/jobs/job.js';
+import { Job, type JobObserver, type JobResult } from '../../platform/jobs/job.js';
 import { backOffDelay } from '../../platform/retry/back-off.js';
 import type { Store } from '../../storage/kv/store.js';
 import type { Condition } from '../../node/conditions/conditions.js';
-import { commitState } from './commit-state.js';
-import type { CommitSource } from './commit-state.js';
+import { commitState, type CommitSource } from './commit-state.js';
 
 // All in milliseconds.
 const period = 60_000;

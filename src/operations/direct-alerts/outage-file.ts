@@ -2,8 +2,7 @@ import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { replaceFile } from '../../platform/folder/replace-file.js';
-import { outageSchema } from './outage.js';
-import type { Outage } from './outage.js';
+import { outageSchema, type Outage } from './outage.js';
 
 /** The last outage on this server's disk. The outage may be that disk's failure, so the runtime folder has a copy. */
 export class OutageFile {

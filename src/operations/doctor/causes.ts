@@ -1,7 +1,6 @@
 // One fault shows in many checks. This file says which results of probes explain which findings, and puts the causes first.
 import { conditionKinds, kindOf } from '../../node/conditions/condition-kinds.js';
-import { isProblem } from './finding.js';
-import type { CheckedFinding } from './finding.js';
+import { isProblem, type CheckedFinding } from './finding.js';
 
 type Rule = {
   readonly causes: readonly string[];

@@ -1,21 +1,16 @@
 import type { ListCertificatesResponse } from '../../api/holdfast/internal/v1/certificate_pb.js';
-import { NodeHealth } from '../../api/holdfast/v1/cluster_pb.js';
-import type { GetStatusResponse, Node } from '../../api/holdfast/v1/cluster_pb.js';
-import { NodeFolder } from '../../cluster/etcd-supervisor/node-folder.js';
-import type { FolderRecord } from '../../cluster/etcd-supervisor/node-folder.js';
+import { NodeHealth, type GetStatusResponse, type Node } from '../../api/holdfast/v1/cluster_pb.js';
+import { NodeFolder, type FolderRecord } from '../../cluster/etcd-supervisor/node-folder.js';
 import { parseAddress } from '../../cluster/etcd-supervisor/peers.js';
 import { AddressBook } from '../../cluster/names/address-book.js';
 import type { Config } from '../../config/config.js';
 import { ownFolder } from '../../config/own-folder.js';
 import { Unavailable } from './probes/attempt.js';
-import { diskOf } from './probes/disk.js';
-import type { Disk } from './probes/disk.js';
+import { diskOf, type Disk } from './probes/disk.js';
 import { readAcmeStatus, readLocalStatus } from './probes/local-status.js';
 import { Network } from './probes/network.js';
-import { askRaftPorts } from './probes/raft-ports.js';
-import type { Member, RaftResponses } from './probes/raft-ports.js';
-import { readStoredFacts } from './probes/stored-facts.js';
-import type { StoredFacts } from './probes/stored-facts.js';
+import { askRaftPorts, type Member, type RaftResponses } from './probes/raft-ports.js';
+import { readStoredFacts, type StoredFacts } from './probes/stored-facts.js';
 
 /** What the checks share. Each waits only for the promises that it needs; none of them rejects. */
 export type CheckContext = {

@@ -1,11 +1,8 @@
 // The server's list of conditions, under the check names, codes and levels that `doctor` has released.
-import { NodeHealth, NodeRole } from '../../api/holdfast/v1/cluster_pb.js';
-import type { GetStatusResponse } from '../../api/holdfast/v1/cluster_pb.js';
-import { decodeCondition } from '../../node/conditions/conditions.js';
-import type { Condition } from '../../node/conditions/conditions.js';
+import { NodeHealth, NodeRole, type GetStatusResponse } from '../../api/holdfast/v1/cluster_pb.js';
+import { decodeCondition, type Condition } from '../../node/conditions/conditions.js';
 import type { CheckContext } from './check-context.js';
-import { failure, isProblem, warning } from './finding.js';
-import type { Finding } from './finding.js';
+import { failure, isProblem, warning, type Finding } from './finding.js';
 import { Unavailable } from './probes/attempt.js';
 
 /** By check. All other conditions belong to `server`. */

@@ -1,7 +1,6 @@
 import type { LocalConfigRequest } from '../../config/local-config.js';
 import { causesFirst } from './causes.js';
-import { openContext } from './check-context.js';
-import type { CheckContext } from './check-context.js';
+import { openContext, type CheckContext } from './check-context.js';
 import { checkBackup } from './checks/backup.js';
 import { checkCertificates } from './checks/certificates.js';
 import { checkClocks } from './checks/clocks.js';
@@ -20,8 +19,7 @@ import { checkSettings } from './checks/settings.js';
 import { checkUrl } from './checks/url.js';
 import { checkZoneData } from './checks/zone-data.js';
 import { withConditions } from './condition-findings.js';
-import { failure, skipped } from './finding.js';
-import type { CheckedFinding, Finding } from './finding.js';
+import { failure, skipped, type CheckedFinding, type Finding } from './finding.js';
 import { Unavailable, attempt } from './probes/attempt.js';
 
 type Check = {

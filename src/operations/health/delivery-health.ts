@@ -3,8 +3,7 @@ import type { PushPoster } from '../../adapters/push/push-post.js';
 import type { TokenWatcher } from '../../adapters/smtp/smtp-mail.js';
 import { lruCache } from '../../chat/concurrency/lru-cache.js';
 import type { MailService } from '../../features/messaging/notifications/email/mail-service.js';
-import { nodeName } from '../../node/conditions/conditions.js';
-import type { Condition } from '../../node/conditions/conditions.js';
+import { nodeName, type Condition } from '../../node/conditions/conditions.js';
 import { FailureStreaks, serviceRule } from '../../node/conditions/failure-streaks.js';
 
 /** Statuses with which a working push service rejects one device or one message. */

@@ -1,6 +1,5 @@
 import type { Chat } from '../../features/create-chat.js';
-import { nodeName } from '../../node/conditions/conditions.js';
-import type { Condition } from '../../node/conditions/conditions.js';
+import { nodeName, type Condition } from '../../node/conditions/conditions.js';
 
 /** Failures of email that no sender sees. They name no account. */
 export function mailConditions(

@@ -1,5 +1,4 @@
-import { Gauge } from 'prom-client';
-import type { Registry } from 'prom-client';
+import { Gauge, type Registry } from 'prom-client';
 import { isWildcard } from '../../adapters/acme/certificate-authority.js';
 import type { Acme, CertificateStatus } from '../../node/acme/acme.js';
 

@@ -1,5 +1,4 @@
-import { Gauge } from 'prom-client';
-import type { Registry } from 'prom-client';
+import { Gauge, type Registry } from 'prom-client';
 import type { BackupConfig } from '../../config/backup-config.js';
 import type { BackupScheduler } from '../../node/status/backup-scheduler.js';
 

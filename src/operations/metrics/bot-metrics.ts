@@ -1,7 +1,5 @@
-import { Counter } from 'prom-client';
-import type { Registry } from 'prom-client';
-import { lossReasons } from '../../features/integrations/bots/event-queue/event-losses.js';
-import type { EventLosses } from '../../features/integrations/bots/event-queue/event-losses.js';
+import { Counter, type Registry } from 'prom-client';
+import { lossReasons, type EventLosses } from '../../features/integrations/bots/event-queue/event-losses.js';
 
 /** `losses`: undefined until the chat has started. */
 export function addBotMetrics(registry: Registry, losses: () => EventLosses | undefined): void {

@@ -1,10 +1,8 @@
 import { isWildcard } from '../../adapters/acme/certificate-authority.js';
 import type { CertificateStatus } from '../../node/acme/acme.js';
 import { awaitsSwitch } from '../../node/acme/delegation-wait.js';
-import { nodeName } from '../../node/conditions/conditions.js';
-import type { Condition } from '../../node/conditions/conditions.js';
-import { expiries, isExpiring } from './certificate-metrics.js';
-import type { CertificateSources, Expiry } from './certificate-metrics.js';
+import { nodeName, type Condition } from '../../node/conditions/conditions.js';
+import { expiries, isExpiring, type CertificateSources, type Expiry } from './certificate-metrics.js';
 
 /** Milliseconds after which a renewal is late even if no attempt has failed. */
 const renewalTimeout = 3_600_000;

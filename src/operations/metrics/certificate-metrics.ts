@@ -1,10 +1,8 @@
 import type { X509Certificate } from 'node:crypto';
-import { Gauge } from 'prom-client';
-import type { Registry } from 'prom-client';
+import { Gauge, type Registry } from 'prom-client';
 import type { Time } from '../../model/types.js';
 import type { Acme } from '../../node/acme/acme.js';
-import { parseCertificates } from '../../transport/network/tls-files.js';
-import type { TlsMaterial } from '../../transport/network/tls-files.js';
+import { parseCertificates, type TlsMaterial } from '../../transport/network/tls-files.js';
 
 type Port = { readonly current: Pick<TlsMaterial, 'cert' | 'ca'> } | undefined;
 

@@ -1,8 +1,6 @@
-import { Gauge } from 'prom-client';
-import type { Registry } from 'prom-client';
+import { Gauge, type Registry } from 'prom-client';
 import { kindOf } from '../../node/conditions/condition-kinds.js';
-import { conditionKey } from '../../node/conditions/conditions.js';
-import type { Conditions } from '../../node/conditions/conditions.js';
+import { conditionKey, type Conditions } from '../../node/conditions/conditions.js';
 
 export function addConditionMetrics(
   registry: Registry,

@@ -1,5 +1,4 @@
-import { Counter, Gauge } from 'prom-client';
-import type { Registry } from 'prom-client';
+import { Counter, Gauge, type Registry } from 'prom-client';
 import type { NameServerStatus } from '../../node/dns/name-server.js';
 
 /** `status`: undefined while this node has no name server. */

@@ -1,7 +1,5 @@
-import { Counter, Gauge, Histogram } from 'prom-client';
-import type { Registry } from 'prom-client';
-import { jobOutcomes } from '../../platform/jobs/job.js';
-import type { JobObserver, JobOutcome } from '../../platform/jobs/job.js';
+import { Counter, Gauge, Histogram, type Registry } from 'prom-client';
+import { jobOutcomes, type JobObserver, type JobOutcome } from '../../platform/jobs/job.js';
 import { Rest } from '../../platform/jobs/rest.js';
 import { FailureStreaks } from '../../node/conditions/failure-streaks.js';
 

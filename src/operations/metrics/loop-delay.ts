@@ -1,5 +1,4 @@
-import { createHistogram } from 'node:perf_hooks';
-import type { RecordableHistogram } from 'node:perf_hooks';
+import { createHistogram, type RecordableHistogram } from 'node:perf_hooks';
 import { Job } from '../../platform/jobs/job.js';
 import type { Rest } from '../../platform/jobs/rest.js';
 

@@ -1,5 +1,4 @@
-import { Counter, Gauge } from 'prom-client';
-import type { Registry } from 'prom-client';
+import { Counter, Gauge, type Registry } from 'prom-client';
 import { ClockState, NodeHealth, NodeRole, SiteLoss, SpaceLevel } from '../../api/holdfast/v1/cluster_pb.js';
 import type { Admission } from '../../rpc/limits/admission.js';
 import type { RequestLimits } from '../../rpc/limits/request-limits.js';

@@ -1,6 +1,5 @@
 import type { Histogram } from 'node:perf_hooks';
-import { Gauge, collectDefaultMetrics } from 'prom-client';
-import type { Registry } from 'prom-client';
+import { Gauge, collectDefaultMetrics, type Registry } from 'prom-client';
 
 const never = 2 ** 31 - 1;
 

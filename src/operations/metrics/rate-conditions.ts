@@ -1,9 +1,7 @@
 import type { Registry } from 'prom-client';
-import { nodeName } from '../../node/conditions/conditions.js';
-import type { Condition } from '../../node/conditions/conditions.js';
+import { nodeName, type Condition } from '../../node/conditions/conditions.js';
 import { limitReasons } from '../../rpc/limits/limit-reasons.js';
-import { rateRules } from './rate-rules.js';
-import type { Counts, Levels } from './rate-rules.js';
+import { rateRules, type Counts, type Levels } from './rate-rules.js';
 
 const longestWindow = Math.max(...rateRules.map(({ window = 0 }) => window));
 

@@ -1,5 +1,4 @@
-import { Counter, Gauge } from 'prom-client';
-import type { Registry } from 'prom-client';
+import { Counter, Gauge, type Registry } from 'prom-client';
 import type { ProviderHealth } from '../../adapters/oidc/provider-health.js';
 
 type Watched = { readonly id: string; readonly health: ProviderHealth };

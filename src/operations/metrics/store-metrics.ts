@@ -1,5 +1,4 @@
-import { Counter, Gauge, Histogram } from 'prom-client';
-import type { Registry } from 'prom-client';
+import { Counter, Gauge, Histogram, type Registry } from 'prom-client';
 import type { WriterOptions } from '../../chat/writer/forwarding/remote-writer.js';
 import { mapChanges } from '../../storage/kv/map-changes.js';
 import { StoreError, isOutOfSpace } from '../../storage/kv/store-error.js';

@@ -1,11 +1,11 @@
 import { isIPv6 } from 'node:net';
 import { join } from 'node:path';
 import { EngineError } from '../../cluster/etcd-supervisor/engine-error.js';
-import { Membership } from '../../cluster/etcd-supervisor/membership.js';
-import type {
-  ClusterMember,
-  MemberHealth,
-  MembershipOptions,
+import {
+  Membership,
+  type ClusterMember,
+  type MemberHealth,
+  type MembershipOptions,
 } from '../../cluster/etcd-supervisor/membership.js';
 import { NodeFolder } from '../../cluster/etcd-supervisor/node-folder.js';
 import type { PeerTls } from '../../cluster/etcd-supervisor/peer-client.js';
@@ -13,8 +13,7 @@ import { parseAddress } from '../../cluster/etcd-supervisor/peers.js';
 import { RepairStore } from '../../cluster/repair/repair-store.js';
 import { programName } from '../../platform/text/program-name.js';
 import { ConfigError, peerTlsOf } from '../../config/config.js';
-import { readLocalConfig } from '../../config/local-config.js';
-import type { LocalConfigRequest } from '../../config/local-config.js';
+import { readLocalConfig, type LocalConfigRequest } from '../../config/local-config.js';
 import { StartError } from '../../process/start-error.js';
 import { openLocalEtcd } from './local-etcd.js';
 import { openPeerClient } from './open-peer-client.js';

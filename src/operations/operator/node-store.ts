@@ -1,12 +1,10 @@
 import { memberStatus } from '../../cluster/etcd-supervisor/member-status.js';
-import { spaceStatus } from '../../cluster/etcd-supervisor/space.js';
-import type { SpaceLevel } from '../../cluster/etcd-supervisor/space.js';
+import { spaceStatus, type SpaceLevel } from '../../cluster/etcd-supervisor/space.js';
 import { EtcdStore } from '../../storage/etcd/etcd-store.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { Store } from '../../storage/kv/store.js';
 import type { ClusterConfig } from '../../config/config.js';
-import { notResponding, openLocalEtcd } from './local-etcd.js';
-import type { LocalEtcd } from './local-etcd.js';
+import { notResponding, openLocalEtcd, type LocalEtcd } from './local-etcd.js';
 
 /** Milliseconds between checks of the database size. */
 const interval = 1_000;

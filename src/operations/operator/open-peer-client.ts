@@ -1,8 +1,7 @@
 import { PeerClient, openTransport } from '../../cluster/etcd-supervisor/peer-client.js';
 import { AddressBook } from '../../cluster/names/address-book.js';
 import { errorMessage } from '../../platform/text/error-message.js';
-import { peerTlsOf } from '../../config/config.js';
-import type { Config } from '../../config/config.js';
+import { peerTlsOf, type Config } from '../../config/config.js';
 import { StartError } from '../../process/start-error.js';
 
 /** A client for the other nodes' Raft ports, with the certificates and address book of the node in `folder`. Throws StartError. */

@@ -2,8 +2,7 @@ import { access } from 'node:fs/promises';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { ShortPath } from '../../platform/folder/short-path.js';
-import { readLocalConfig } from '../../config/local-config.js';
-import type { LocalConfigRequest } from '../../config/local-config.js';
+import { readLocalConfig, type LocalConfigRequest } from '../../config/local-config.js';
 import { ownFolder } from '../../config/own-folder.js';
 import { StartError } from '../../process/start-error.js';
 

@@ -1,14 +1,12 @@
 import { randomBytes } from 'node:crypto';
 import { chmod, rename, rm } from 'node:fs/promises';
-import { createServer } from 'node:http2';
-import type { Http2Server, ServerHttp2Session } from 'node:http2';
+import { createServer, type Http2Server, type ServerHttp2Session } from 'node:http2';
 import { join } from 'node:path';
 import type { DescMessage, Message, MessageInitShape } from '@bufbuild/protobuf';
 import { connectNodeAdapter } from '@connectrpc/connect-node';
 import { ShortPath } from '../../platform/folder/short-path.js';
 import { correctDate } from '../../transport/network/correct-date.js';
-import { RequestContext } from '../../rpc/request-context.js';
-import type { ServerContext } from '../../rpc/request-context.js';
+import { RequestContext, type ServerContext } from '../../rpc/request-context.js';
 import type { RequestLog } from '../../rpc/request-log.js';
 import type { Route } from '../../rpc/route.js';
 import { operatorHeader, operatorSocketName } from './operator-client.js';

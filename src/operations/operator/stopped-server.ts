@@ -3,10 +3,13 @@ import { join } from 'node:path';
 import { markerName } from '../../platform/folder/marked-folder.js';
 import { programName } from '../../platform/text/program-name.js';
 import { shellWord } from '../../platform/text/shell-word.js';
-import { ConfigError } from '../../config/config.js';
-import type { Config } from '../../config/config.js';
-import { installedPath, localConfigPath, readLocalConfig } from '../../config/local-config.js';
-import type { LocalConfigRequest } from '../../config/local-config.js';
+import { ConfigError, type Config } from '../../config/config.js';
+import {
+  installedPath,
+  localConfigPath,
+  readLocalConfig,
+  type LocalConfigRequest,
+} from '../../config/local-config.js';
 import { ownFolder } from '../../config/own-folder.js';
 import { operatorSocketIn } from './operator-client.js';
 

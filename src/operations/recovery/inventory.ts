@@ -1,14 +1,12 @@
 import { conversationIds } from '../../chat/store-access/conversation-ids.js';
 import { firstIn, messageSeries } from '../../chat/packs/pack-keys.js';
-import { chunksOf, packTables, sizeOf } from '../../chat/packs/pack-tables.js';
-import type { PackRecord } from '../../chat/packs/pack-tables.js';
+import { chunksOf, packTables, sizeOf, type PackRecord } from '../../chat/packs/pack-tables.js';
 import { readRow } from '../../chat/store-access/read-rows.js';
 import { partitions } from '../../chat/tables/partitions.js';
 import { tables } from '../../chat/tables/tables.js';
 import type { LostPack } from '../../data/store-io/missing-content.js';
 import { MomentReader } from '../../data/store-io/moment-reader.js';
-import { putCopy } from '../../storage/blobs/blob-store.js';
-import type { BlobStore, Chunk } from '../../storage/blobs/blob-store.js';
+import { putCopy, type BlobStore, type Chunk } from '../../storage/blobs/blob-store.js';
 import { isMissing } from '../../storage/blobs/s3/places.js';
 import type { Moment } from '../../storage/kv/moment.js';
 import { wait } from '../backup/export-import.js';

@@ -4,8 +4,7 @@
 // 2. After the fork, the same numbers mean other messages. A message is lost unless its sender has sent it again.
 import { isGroupId } from '../../chat/context/ids.js';
 import { decodeLogEnd, logEndRows } from '../../chat/message-log/log-ends.js';
-import { readMessages } from '../../chat/message-log/message-log.js';
-import type { StoredMessage } from '../../chat/message-log/message-log.js';
+import { readMessages, type StoredMessage } from '../../chat/message-log/message-log.js';
 import { PackFiles } from '../../chat/packs/pack-files.js';
 import type { AttachedFile } from '../../chat/tables/attached-file.js';
 import type { PersonRecord } from '../../chat/tables/group-tables.js';

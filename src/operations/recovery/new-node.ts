@@ -1,15 +1,12 @@
 import { access, constants, realpath } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { raftListenAddress } from '../../cluster/etcd-supervisor/listen-address.js';
-import { parseAddress } from '../../cluster/etcd-supervisor/peers.js';
-import type { Address, Peers } from '../../cluster/etcd-supervisor/peers.js';
-import { ConfigError, defaultPeerPort } from '../../config/config.js';
-import type { ClusterConfig, Config } from '../../config/config.js';
+import { parseAddress, type Address, type Peers } from '../../cluster/etcd-supervisor/peers.js';
+import { ConfigError, defaultPeerPort, type ClusterConfig, type Config } from '../../config/config.js';
 import type { RecoveredNode } from '../../config/recovered-node.js';
 import { StartError } from '../../process/start-error.js';
 import type { ConfigDraft } from '../setup/config-draft.js';
-import { nameNode } from '../setup/node-settings.js';
-import type { NodeName } from '../setup/node-settings.js';
+import { nameNode, type NodeName } from '../setup/node-settings.js';
 
 /** Of the peer port from the Raft port, among nodes that share a machine. */
 const sharedOffset = 100;

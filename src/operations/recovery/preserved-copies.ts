@@ -14,12 +14,10 @@ import { contentOf } from '../../storage/blobs/read-content.js';
 import { readInTurn } from '../../storage/blobs/s3/places.js';
 import { wait } from '../backup/export-import.js';
 import type { Config } from '../../config/config.js';
-import { withDataSource } from '../operator/data-source.js';
-import type { DataSourceOptions } from '../operator/data-source.js';
+import { withDataSource, type DataSourceOptions } from '../operator/data-source.js';
 import { StartError } from '../../process/start-error.js';
 import { incarnationOf } from '../../node/survivor/survivor.js';
-import { lostMessages } from './lost-messages.js';
-import type { LostMessage } from './lost-messages.js';
+import { lostMessages, type LostMessage } from './lost-messages.js';
 import type { Data } from '../backup/lost-packs.js';
 
 const pageSize = 500;

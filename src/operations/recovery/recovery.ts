@@ -24,17 +24,19 @@ import type { SystemService } from '../setup/system-service.js';
 import { readMemberRecord } from '../../node/survivor/node-folders.js';
 import { incarnationOf } from '../../node/survivor/survivor.js';
 import type { Environment } from '../../platform/tools/tool-folders.js';
-import { takeInventory } from './inventory.js';
-import type { Inventory } from './inventory.js';
+import { takeInventory, type Inventory } from './inventory.js';
 import { replaceLostPacks } from '../backup/lost-packs.js';
-import { planConfig, planNode, settingsOf } from './new-node.js';
-import type { NewNode, NewNodeFlags, NodeConfig } from './new-node.js';
-import { readReport, writeReport } from './recovery-report.js';
-import type { RecoveryReport } from './recovery-report.js';
-import { StagedNode } from './staged-node.js';
-import type { StagingOptions } from './staged-node.js';
-import { Survivors, mayBeOtherCluster, secondCluster } from './survivors.js';
-import type { SurvivorsOptions } from './survivors.js';
+import {
+  planConfig,
+  planNode,
+  settingsOf,
+  type NewNode,
+  type NewNodeFlags,
+  type NodeConfig,
+} from './new-node.js';
+import { readReport, writeReport, type RecoveryReport } from './recovery-report.js';
+import { StagedNode, type StagingOptions } from './staged-node.js';
+import { Survivors, mayBeOtherCluster, secondCluster, type SurvivorsOptions } from './survivors.js';
 
 export type RecoveryOptions = NewNodeFlags &
   SurvivorsOptions &

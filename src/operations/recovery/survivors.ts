@@ -10,12 +10,15 @@ import { filesFolder } from '../../node/blobs/files-folder.js';
 import type { Config } from '../../config/config.js';
 import { ownFolder } from '../../config/own-folder.js';
 import { StartError } from '../../process/start-error.js';
-import { compareCopies } from '../../node/survivor/copy-position.js';
-import type { CopyPosition } from '../../node/survivor/copy-position.js';
+import { compareCopies, type CopyPosition } from '../../node/survivor/copy-position.js';
 import { UnsalvageableError } from '../../node/survivor/folder-copy.js';
 import { nodeFoldersIn } from '../../node/survivor/node-folders.js';
-import { MemberWritesError, Survivor, incarnationOf } from '../../node/survivor/survivor.js';
-import type { OtherMember } from '../../node/survivor/survivor.js';
+import {
+  MemberWritesError,
+  Survivor,
+  incarnationOf,
+  type OtherMember,
+} from '../../node/survivor/survivor.js';
 import type { Data } from '../backup/lost-packs.js';
 import { readReport } from './recovery-report.js';
 

@@ -1,8 +1,7 @@
 import { BackupService } from '../../api/holdfast/internal/v1/backup_pb.js';
 import type { BackupScheduler } from '../../node/status/backup-scheduler.js';
 import { operatorOnly } from '../../rpc/auth/policies.js';
-import { unary } from '../../rpc/route.js';
-import type { Routes } from '../../rpc/route.js';
+import { unary, type Routes } from '../../rpc/route.js';
 
 const { method } = BackupService;
 

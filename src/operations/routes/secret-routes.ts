@@ -4,10 +4,8 @@ import { ChatError } from '../../chat/errors/chat-error.js';
 import type { ConfiguredSecrets } from '../../config/configured-secrets.js';
 import { operatorOnly } from '../../rpc/auth/policies.js';
 import type { RequestContext } from '../../rpc/request-context.js';
-import { unary } from '../../rpc/route.js';
-import type { Routes } from '../../rpc/route.js';
-import { named } from '../../features/secrets/secret-items.js';
-import type { RotationReport, SecretItem } from '../../features/secrets/secret-items.js';
+import { unary, type Routes } from '../../rpc/route.js';
+import { named, type RotationReport, type SecretItem } from '../../features/secrets/secret-items.js';
 import type { RotationChoices, SecretRotation } from '../../features/secrets/secret-rotation.js';
 import type { NodeServer } from '../../node/routes/node-server.js';
 

@@ -1,7 +1,6 @@
 import { SupportService } from '../../api/holdfast/internal/v1/support_pb.js';
 import { operatorOnly } from '../../rpc/auth/policies.js';
-import { unary } from '../../rpc/route.js';
-import type { Routes } from '../../rpc/route.js';
+import { unary, type Routes } from '../../rpc/route.js';
 
 /** What only a running server can add to a support bundle. */
 export type Diagnostics = { readonly logLines: string[]; readonly metrics: string };

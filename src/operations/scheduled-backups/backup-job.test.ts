@@ -6,8 +6,7 @@ import { MemoryStore } from '../../../test/testkit/store/memory-store.js';
 import { tables } from '../../chat/tables/tables.js';
 import { raiseSchema } from '../../chat/store-access/schema.js';
 import { scheduleConditions } from './backup-conditions.js';
-import { BackupJob } from './backup-job.js';
-import type { BackupJobOptions } from './backup-job.js';
+import { BackupJob, type BackupJobOptions } from './backup-job.js';
 import { emptyRecord, scheduleTable } from './schedule-record.js';
 
 const hour = 3_600_000;

@@ -7,19 +7,20 @@ import { tables } from '../../chat/tables/tables.js';
 import { saysUnfinished } from '../../chat/store-access/import-state.js';
 import { read } from '../../chat/store-access/read-rows.js';
 import type { BackupSchedule, Time } from '../../model/types.js';
-import { Job } from '../../platform/jobs/job.js';
-import type { JobObserver, JobResult } from '../../platform/jobs/job.js';
+import { Job, type JobObserver, type JobResult } from '../../platform/jobs/job.js';
 import { backOffDelay } from '../../platform/retry/back-off.js';
 import { errorMessage } from '../../platform/text/error-message.js';
 import type { Store } from '../../storage/kv/store.js';
-import { targetName } from '../../config/backup-config.js';
-import type { BackupConfig } from '../../config/backup-config.js';
+import { targetName, type BackupConfig } from '../../config/backup-config.js';
 import type { BackupOutcome } from '../../node/status/backup-scheduler.js';
 import type { ScheduleFacts } from './backup-conditions.js';
-import { describeSchedule, localDestination, nextBackupTime } from './schedule-record.js';
-import type { ScheduleRecord } from './schedule-record.js';
-import { ScheduleStore } from './schedule-store.js';
-import type { ScheduleState } from './schedule-store.js';
+import {
+  describeSchedule,
+  localDestination,
+  nextBackupTime,
+  type ScheduleRecord,
+} from './schedule-record.js';
+import { ScheduleStore, type ScheduleState } from './schedule-store.js';
 
 export type BackupJobOptions = {
   readonly config: BackupConfig;

@@ -2,8 +2,7 @@
 import { join } from 'node:path';
 import { hasLocalSnapshots, removeLocalSnapshots } from '../../data/repository/local-folder.js';
 import type { Time } from '../../model/types.js';
-import { snapshotsFolder } from '../../config/backup-config.js';
-import type { BackupConfig } from '../../config/backup-config.js';
+import { snapshotsFolder, type BackupConfig } from '../../config/backup-config.js';
 import type { Config } from '../../config/config.js';
 import { ownFolder } from '../../config/own-folder.js';
 import { hour } from '../../platform/time/durations.js';

@@ -1,10 +1,8 @@
 import { keyIn } from '../../chat/tables/partitions.js';
-import { defineRecord, kinds, optionalSince, since } from '../../chat/tables/record.js';
-import type { RecordOf } from '../../chat/tables/record.js';
+import { defineRecord, kinds, optionalSince, since, type RecordOf } from '../../chat/tables/record.js';
 import { defineTable } from '../../chat/tables/table.js';
 import type { BackupSchedule, Time } from '../../model/types.js';
-import { targetName } from '../../config/backup-config.js';
-import type { BackupConfig } from '../../config/backup-config.js';
+import { targetName, type BackupConfig } from '../../config/backup-config.js';
 import { hour } from '../../platform/time/durations.js';
 
 const { text, number, time } = kinds;

@@ -1,11 +1,9 @@
 import { optimistically } from '../../chat/store-access/optimistic.js';
 import { readRow } from '../../chat/store-access/read-rows.js';
 import { firstSchemaWith, hasSchema } from '../../chat/store-access/schema.js';
-import { tryTransact } from '../../chat/store-access/transaction.js';
-import type { Transaction } from '../../chat/store-access/transaction.js';
+import { tryTransact, type Transaction } from '../../chat/store-access/transaction.js';
 import type { Revision, Store } from '../../storage/kv/store.js';
-import { emptyRecord, scheduleTable } from './schedule-record.js';
-import type { ScheduleRecord } from './schedule-record.js';
+import { emptyRecord, scheduleTable, type ScheduleRecord } from './schedule-record.js';
 
 export type ScheduleState = { readonly record: ScheduleRecord; readonly revision: Revision | null };
 

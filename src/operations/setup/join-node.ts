@@ -6,13 +6,10 @@ import { PeerClient, openTransport } from '../../cluster/etcd-supervisor/peer-cl
 import { isRemoved } from '../../cluster/etcd-supervisor/removal-check.js';
 import { MarkedFolder, singleServerFormat } from '../../platform/folder/marked-folder.js';
 import { ConfigFile } from '../../config/config-file.js';
-import { defaultPeerPort, parseConfig, peerTlsOf } from '../../config/config.js';
-import type { Config } from '../../config/config.js';
-import { pickJoinSettings } from '../../config/join-settings.js';
-import type { Settings } from '../../config/join-settings.js';
+import { defaultPeerPort, parseConfig, peerTlsOf, type Config } from '../../config/config.js';
+import { pickJoinSettings, type Settings } from '../../config/join-settings.js';
 import { enrol } from '../../node/enrolment/enrol.js';
-import { parseJoinToken } from '../../node/enrolment/join-token.js';
-import type { JoinToken } from '../../node/enrolment/join-token.js';
+import { parseJoinToken, type JoinToken } from '../../node/enrolment/join-token.js';
 import { StartError } from '../../process/start-error.js';
 import { requireEtcd } from './machine-checks.js';
 import type { NodeSetup } from './node-setup.js';

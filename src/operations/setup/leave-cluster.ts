@@ -14,8 +14,7 @@ import type { ConfigDraft } from './config-draft.js';
 import { isOfCluster } from './join-node.js';
 import { keepFolder, keptPath, lockStopped, requireMovable } from './kept-folder.js';
 import { nameNode } from './node-settings.js';
-import { findServerData, readSetupConfig } from './node-setup.js';
-import type { SetupOptions } from './node-setup.js';
+import { findServerData, readSetupConfig, type SetupOptions } from './node-setup.js';
 
 /**
  * Moves this machine's node aside unless it belongs to the token's cluster, so that the machine can join that one. Can be

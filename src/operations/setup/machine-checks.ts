@@ -3,16 +3,13 @@ import { access, constants } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import { chooseEtcd } from '../../cluster/etcd-supervisor/choose-etcd.js';
 import { freshReads, has } from '../../cluster/etcd-supervisor/etcd-version.js';
-import { findEtcd } from '../../cluster/etcd-supervisor/find-etcd.js';
-import type { EtcdProgram } from '../../cluster/etcd-supervisor/find-etcd.js';
+import { findEtcd, type EtcdProgram } from '../../cluster/etcd-supervisor/find-etcd.js';
 import { ensureEtcd } from '../../cluster/launcher/ensure-etcd.js';
 import { whyUnreadable } from '../../platform/text/why-unreadable.js';
 import { printProgress } from '../../platform/tools/print-progress.js';
 import { provideEtcd } from '../../platform/tools/provide-etcd.js';
-import { toolFolders } from '../../platform/tools/tool-folders.js';
-import type { Environment } from '../../platform/tools/tool-folders.js';
-import { findFileSettings } from '../../config/join-settings.js';
-import type { Settings } from '../../config/join-settings.js';
+import { toolFolders, type Environment } from '../../platform/tools/tool-folders.js';
+import { findFileSettings, type Settings } from '../../config/join-settings.js';
 import { StartError } from '../../process/start-error.js';
 
 /** `option`: what chooses another port. */

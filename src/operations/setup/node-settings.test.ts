@@ -2,8 +2,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { temporaryFolder } from '../../../test/testkit/temporary-folder.js';
 import { ConfigDraft } from './config-draft.js';
-import { flagSettings, nameNode, withNodeDefaults } from './node-settings.js';
-import type { NodeFlags } from './node-settings.js';
+import { flagSettings, nameNode, withNodeDefaults, type NodeFlags } from './node-settings.js';
 
 const url = 'https://chat.example.org';
 

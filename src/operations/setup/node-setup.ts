@@ -6,25 +6,21 @@ import { dirname, join, resolve } from 'node:path';
 import { PkiFolder } from '../../cluster/certs/pki-folder.js';
 import { checkDataLayout } from '../../cluster/etcd-supervisor/data-layout.js';
 import { raftListenAddress } from '../../cluster/etcd-supervisor/listen-address.js';
-import { NodeFolder } from '../../cluster/etcd-supervisor/node-folder.js';
-import type { FolderRecord, NodeOrigin } from '../../cluster/etcd-supervisor/node-folder.js';
+import { NodeFolder, type FolderRecord, type NodeOrigin } from '../../cluster/etcd-supervisor/node-folder.js';
 import type { Address, Peers } from '../../cluster/etcd-supervisor/peers.js';
 import { giveToOwner } from '../../platform/folder/give-to-owner.js';
 import { makeFolder } from '../../platform/folder/make-folder.js';
 import { MarkedFolder, markerName, singleServerFormat } from '../../platform/folder/marked-folder.js';
 import { listFolder } from '../../platform/folder/system-entries.js';
 import type { Environment } from '../../platform/tools/tool-folders.js';
-import { ConfigError, defaultPeerPort, parseConfig } from '../../config/config.js';
-import type { Config } from '../../config/config.js';
+import { ConfigError, defaultPeerPort, parseConfig, type Config } from '../../config/config.js';
 import type { Settings } from '../../config/join-settings.js';
 import { findOperatorSocket } from '../operator/operator-client.js';
 import { StartError } from '../../process/start-error.js';
 import { ConfigDraft } from './config-draft.js';
 import { requireFiles, requireFreePorts } from './machine-checks.js';
-import { flagSettings, nameNode, withNodeDefaults } from './node-settings.js';
-import type { NodeFlags, NodeName } from './node-settings.js';
-import { servicePaths } from './system-service.js';
-import type { SystemService } from './system-service.js';
+import { flagSettings, nameNode, withNodeDefaults, type NodeFlags, type NodeName } from './node-settings.js';
+import { servicePaths, type SystemService } from './system-service.js';
 
 export type SetupOptions = {
   /** Undefined with `--dir`, or if none is installed. */

@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { SystemService, servicePaths } from './system-service.js';
-import type { Machine } from './system-service.js';
+import { SystemService, servicePaths, type Machine } from './system-service.js';
 
 const find = (changes: Partial<Machine>) =>
   SystemService.find({ isRoot: true, exists: () => true, run: () => Promise.resolve('999\n'), ...changes });

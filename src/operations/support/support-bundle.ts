@@ -3,14 +3,12 @@ import { arch, availableParallelism, loadavg, release, totalmem, type } from 'no
 import { resolve } from 'node:path';
 import { toJson } from '@bufbuild/protobuf';
 import { createClient } from '@connectrpc/connect';
-import { SupportService } from '../../api/holdfast/internal/v1/support_pb.js';
-import type { GetDiagnosticsResponse } from '../../api/holdfast/internal/v1/support_pb.js';
+import { SupportService, type GetDiagnosticsResponse } from '../../api/holdfast/internal/v1/support_pb.js';
 import { GetStatusResponseSchema } from '../../api/holdfast/v1/cluster_pb.js';
 import { NodeFolder } from '../../cluster/etcd-supervisor/node-folder.js';
 import { errorMessage } from '../../platform/text/error-message.js';
 import { ConfigFile } from '../../config/config-file.js';
-import { localConfigPath } from '../../config/local-config.js';
-import type { LocalConfigRequest } from '../../config/local-config.js';
+import { localConfigPath, type LocalConfigRequest } from '../../config/local-config.js';
 import { ownFolder } from '../../config/own-folder.js';
 import { readUsableConfig } from '../doctor/checks/configuration.js';
 import { diagnose } from '../doctor/doctor.js';

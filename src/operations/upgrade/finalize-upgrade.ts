@@ -15,8 +15,13 @@ import { Unavailable } from '../doctor/probes/attempt.js';
 import { ask, stopped } from '../doctor/probes/local-status.js';
 import { openMoment, openStore } from '../operator/open-store.js';
 import { StartError } from '../../process/start-error.js';
-import { folderProblem, olderNodes, readUpgradeState, withLocalEtcd } from './upgrade-state.js';
-import type { UpgradeState } from './upgrade-state.js';
+import {
+  folderProblem,
+  olderNodes,
+  readUpgradeState,
+  withLocalEtcd,
+  type UpgradeState,
+} from './upgrade-state.js';
 
 /** Milliseconds for the server to respond. */
 const timeout = 10_000;

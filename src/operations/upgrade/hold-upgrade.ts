@@ -5,8 +5,7 @@ import { isInForce, removeHold, writeHold } from '../../node/migrations/hold-fil
 import type { Config } from '../../config/config.js';
 import { StartError } from '../../process/start-error.js';
 import { readWitnessRecord } from '../../node/repair/witness-record.js';
-import { folderProblem, olderNodes, readUpgradeState } from './upgrade-state.js';
-import type { UpgradeState } from './upgrade-state.js';
+import { folderProblem, olderNodes, readUpgradeState, type UpgradeState } from './upgrade-state.js';
 
 /** Milliseconds for which the command waits for a running node to announce the hold, and between two checks. */
 const timeout = 15_000;

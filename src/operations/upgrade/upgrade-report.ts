@@ -1,7 +1,6 @@
 import { newestSchema, oldestServedSchema } from '../../chat/store-access/schema.js';
 import { ConfigFile } from '../../config/config-file.js';
-import { localConfigPath } from '../../config/local-config.js';
-import type { LocalConfigRequest } from '../../config/local-config.js';
+import { localConfigPath, type LocalConfigRequest } from '../../config/local-config.js';
 import { rejectedKeys } from './previous-config.js';
 import type { UpgradeState } from './upgrade-state.js';
 

@@ -1,5 +1,4 @@
-import { createServer } from 'node:net';
-import type { Server } from 'node:net';
+import { createServer, type Server } from 'node:net';
 
 /**
  * A socket that sends nothing. It only shows that its process is alive: it closes when the process ends in

@@ -1,7 +1,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
-import { Job } from './job.js';
-import type { JobOptions } from './job.js';
+import { Job, type JobOptions } from './job.js';
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] }));
 afterEach(() => void vi.useRealTimers());

@@ -1,6 +1,5 @@
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
-import { Job } from './job.js';
-import type { JobOptions } from './job.js';
+import { Job, type JobOptions } from './job.js';
 import { Rest } from './rest.js';
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] }));

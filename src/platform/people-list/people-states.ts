@@ -1,6 +1,5 @@
 import { tidy } from './list-text.js';
-import { maxColumns, plain, plainTitle } from './people-columns.js';
-import type { Columns } from './people-columns.js';
+import { maxColumns, plain, plainTitle, type Columns } from './people-columns.js';
 import { roleNamed } from './people-roles.js';
 
 /** Whether a person still has an account in the program that the table comes from, and of what kind. */

@@ -2,11 +2,15 @@
 // other columns. Email invitations and `admin import` both use it, so they agree on who has left and who is a guest.
 import { CsvError, parse } from 'csv-parse/sync';
 import { TableError, tidy } from './list-text.js';
-import { columnsOf } from './people-columns.js';
-import type { Columns } from './people-columns.js';
+import { columnsOf, type Columns } from './people-columns.js';
 import { roleNamed } from './people-roles.js';
-import { saysGuest, stateColumnNamed, stateReader, valuesByColumn } from './people-states.js';
-import type { PersonState } from './people-states.js';
+import {
+  saysGuest,
+  stateColumnNamed,
+  stateReader,
+  valuesByColumn,
+  type PersonState,
+} from './people-states.js';
 
 export type Row = { readonly line: number; readonly cells: readonly string[] };
 

@@ -1,10 +1,8 @@
 // Finds the rows of tables without titles among lines of text, and works out from their cells which columns hold the
 // address and the name. No other cell becomes a part of the name: each is read as a status, asked about, or named as ignored.
-import { maxColumns, plain } from './people-columns.js';
-import type { Columns } from './people-columns.js';
+import { maxColumns, plain, type Columns } from './people-columns.js';
 import { isFlag, isStateWord, maxStatuses } from './people-states.js';
-import { tableOf } from './people-table.js';
-import type { PeopleTable, Row } from './people-table.js';
+import { tableOf, type PeopleTable, type Row } from './people-table.js';
 
 export type Line = { readonly line: number; readonly text: string };
 

@@ -1,7 +1,14 @@
 // The results of the library's `toBinary` and `fromBinary`, from code that is compiled for each message type. Whatever is
 // rare or invalid is left to the library (docs/development/design/requests.md#the-cpu-cost-of-a-send).
-import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
-import type { BinaryReadOptions, DescMessage, MessageInitShape, MessageShape } from '@bufbuild/protobuf';
+import {
+  create,
+  fromBinary,
+  toBinary,
+  type BinaryReadOptions,
+  type DescMessage,
+  type MessageInitShape,
+  type MessageShape,
+} from '@bufbuild/protobuf';
 import { asBuffer } from '../as-buffer.js';
 import { decoderOf, encoderOf } from './compile-codec.js';
 import { WireReader } from './wire-reader.js';

@@ -1,7 +1,6 @@
 // Writes the source of an encoder or decoder for one message type. Only descriptors go into it, never data.
 import { compileFunction } from 'node:vm';
-import { ScalarType } from '@bufbuild/protobuf';
-import type { DescField, DescMessage } from '@bufbuild/protobuf';
+import { ScalarType, type DescField, type DescMessage } from '@bufbuild/protobuf';
 import { WireType } from '@bufbuild/protobuf/wire';
 import { FeatureSet_FieldPresence } from '@bufbuild/protobuf/wkt';
 import type { WireReader } from './wire-reader.js';

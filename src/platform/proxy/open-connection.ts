@@ -1,11 +1,8 @@
 import type { LookupAddress } from 'node:dns';
 import { once } from 'node:events';
-import { request as httpRequest } from 'node:http';
-import type { IncomingMessage } from 'node:http';
-import { request as httpsRequest } from 'node:https';
-import type { RequestOptions } from 'node:https';
-import { connect, isIP } from 'node:net';
-import type { LookupFunction, Socket } from 'node:net';
+import { request as httpRequest, type IncomingMessage } from 'node:http';
+import { request as httpsRequest, type RequestOptions } from 'node:https';
+import { connect, isIP, type LookupFunction, type Socket } from 'node:net';
 import { proxyFor, proxyHeaders } from './outgoing-proxy.js';
 
 /** `lookup`: returns only allowed addresses. */

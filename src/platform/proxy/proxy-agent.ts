@@ -1,10 +1,8 @@
 import { Agent as HttpAgent } from 'node:http';
-import { Agent as HttpsAgent } from 'node:https';
-import type { AgentOptions } from 'node:https';
+import { Agent as HttpsAgent, type AgentOptions } from 'node:https';
 import type { Socket } from 'node:net';
 import { timeoutSignal } from '../jobs/timeout-signal.js';
-import { openConnection } from './open-connection.js';
-import type { Endpoint } from './open-connection.js';
+import { openConnection, type Endpoint } from './open-connection.js';
 import { proxyFor, proxyHeaders, proxySettings } from './outgoing-proxy.js';
 
 /** Milliseconds. Node.js fails a request that has no connection yet only after that. */

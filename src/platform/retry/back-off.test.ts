@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
-import { backOffDelay, withJitter } from './back-off.js';
-import type { Schedule } from './back-off.js';
+import { backOffDelay, withJitter, type Schedule } from './back-off.js';
 
 const delaysOf = (schedule: Schedule) =>
   [0, 1, 2, 3, 4, 5_000].map((failures) => backOffDelay(failures, schedule));

@@ -1,8 +1,7 @@
 // Local time on this device. It replaces the local methods of `Date`, whose rules may be old. The zone data is large, so
 // this file starts with the rules of `Date`, and `correctDeviceClock` supplies the current ones.
 import { day, hour, minute } from './durations.js';
-import { instantOf } from './zone-offsets.js';
-import type { Reading, TimeZone } from './zone-offsets.js';
+import { instantOf, type Reading, type TimeZone } from './zone-offsets.js';
 
 /** The rules that `Date` goes by. */
 export const dateZone: TimeZone = { offsetAt: (time) => 0 - new Date(time).getTimezoneOffset() * minute };

@@ -1,8 +1,7 @@
 import { day } from './durations.js';
 import { isTimeZone, zoneOf } from './time-zone.js';
 import { shippedName } from './zone-data.js';
-import { nextChange } from './zone-offsets.js';
-import type { Reading, TimeZone } from './zone-offsets.js';
+import { nextChange, type Reading, type TimeZone } from './zone-offsets.js';
 
 /** Milliseconds since 1970. */
 type Time = number;

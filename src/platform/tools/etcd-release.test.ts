@@ -1,12 +1,14 @@
 import { readFile, readdir } from 'node:fs/promises';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { serveHttp, sha256, startEtcdMirror } from '../../../test/testkit/etcd/etcd-mirror.js';
-import type { EtcdMirror } from '../../../test/testkit/etcd/etcd-mirror.js';
+import {
+  serveHttp,
+  sha256,
+  startEtcdMirror,
+  type EtcdMirror,
+} from '../../../test/testkit/etcd/etcd-mirror.js';
 import { temporaryFolder } from '../../../test/testkit/temporary-folder.js';
-import { baseRelease, currentRelease } from './etcd-release.js';
-import type { EtcdRelease } from './etcd-release.js';
-import { provideEtcd, provideRelease } from './provide-etcd.js';
-import type { ProvideEtcdOptions } from './provide-etcd.js';
+import { baseRelease, currentRelease, type EtcdRelease } from './etcd-release.js';
+import { provideEtcd, provideRelease, type ProvideEtcdOptions } from './provide-etcd.js';
 
 const archive = `etcd-v${baseRelease.version}-linux-amd64.tar.gz`;
 let folder: string;

@@ -1,6 +1,5 @@
 import { createHash } from 'node:crypto';
-import { download } from './download.js';
-import type { DownloadOptions } from './download.js';
+import { download, type DownloadOptions } from './download.js';
 import type { Environment } from './tool-folders.js';
 
 /** A build that the etcd project publishes. */

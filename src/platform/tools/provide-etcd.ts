@@ -3,11 +3,9 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { errorMessage } from '../text/error-message.js';
 import type { DownloadOptions, DownloadProgress } from './download.js';
-import { baseRelease, currentRelease, downloadRelease } from './etcd-release.js';
-import type { EtcdRelease } from './etcd-release.js';
+import { baseRelease, currentRelease, downloadRelease, type EtcdRelease } from './etcd-release.js';
 import { execute } from './private-apt.js';
-import { ownFolder, toolFolders } from './tool-folders.js';
-import type { Environment } from './tool-folders.js';
+import { ownFolder, toolFolders, type Environment } from './tool-folders.js';
 import { unpackPackages } from './unpack-packages.js';
 
 /** Newest first. Undefined means the machine's own sources. */

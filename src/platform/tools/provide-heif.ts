@@ -2,8 +2,7 @@ import { constants } from 'node:fs';
 import { chmod, mkdir, mkdtemp, readdir, rename, rm, writeFile } from 'node:fs/promises';
 import { delimiter, dirname, isAbsolute, join, relative } from 'node:path';
 import { PrivateApt } from './private-apt.js';
-import { isPermitted, ownFolder, toolFolders } from './tool-folders.js';
-import type { Environment } from './tool-folders.js';
+import { isPermitted, ownFolder, toolFolders, type Environment } from './tool-folders.js';
 import { unpackPackages } from './unpack-packages.js';
 
 /** The program of libheif that reads photos of iPhones. Newer versions have the first name. */

@@ -4,8 +4,7 @@ import { ChatError } from '../../chat/errors/chat-error.js';
 import type { Rules } from '../policy.js';
 import type { RequestContext } from '../request-context.js';
 import { requireRequestInReach } from './bot-reach.js';
-import { noteReads, requireScope, withinCreator } from './bot-scopes.js';
-import type { BotRules } from './bot-scopes.js';
+import { noteReads, requireScope, withinCreator, type BotRules } from './bot-scopes.js';
 
 /**
  * How a session is checked.

@@ -1,7 +1,6 @@
 import type { Caller } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
-import { botScopes } from '../../model/bots.js';
-import type { BotScope } from '../../model/bots.js';
+import { botScopes, type BotScope } from '../../model/bots.js';
 import type { Rules } from '../policy.js';
 import type { ServedChat } from '../request-context.js';
 import { conversationIds } from './bot-reach.js';

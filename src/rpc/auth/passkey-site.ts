@@ -1,5 +1,4 @@
-import { fitsHost } from '../../chat/auth/second-factor/passkey-domain.js';
-import type { PageSite } from '../../chat/auth/second-factor/passkey-domain.js';
+import { fitsHost, type PageSite } from '../../chat/auth/second-factor/passkey-domain.js';
 import type { RequestContext } from '../request-context.js';
 
 /** Where the caller uses the page, as far as passkeys are concerned. */

@@ -1,8 +1,11 @@
-import { timestampMs } from '@bufbuild/protobuf/wkt';
-import type { Timestamp } from '@bufbuild/protobuf/wkt';
+import { timestampMs, type Timestamp } from '@bufbuild/protobuf/wkt';
 import type { Encrypted } from '../../api/holdfast/v1/content_pb.js';
-import { ConversationKind } from '../../api/holdfast/v1/conversation_pb.js';
-import type { GroupHistory, GroupJoin, GroupPermission } from '../../api/holdfast/v1/conversation_pb.js';
+import {
+  ConversationKind,
+  type GroupHistory,
+  type GroupJoin,
+  type GroupPermission,
+} from '../../api/holdfast/v1/conversation_pb.js';
 import type { CoreChat } from '../../chat/chat.js';
 import type { JoinTarget, Kinds, Target, Time } from '../../chat/context/types.js';
 import type { EncryptedText } from '../../chat/messages/encrypted-text.js';

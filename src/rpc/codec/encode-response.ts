@@ -1,8 +1,6 @@
-import { isMessage } from '@bufbuild/protobuf';
-import type { DescMessage, MessageInitShape, MessageShape } from '@bufbuild/protobuf';
+import { isMessage, type DescMessage, type MessageInitShape, type MessageShape } from '@bufbuild/protobuf';
 import type { ConversationSchema } from '../../api/holdfast/v1/conversation_pb.js';
-import { encodePlain } from '../../wire/encode-plain.js';
-import type { PlainFields } from '../../wire/encode-plain.js';
+import { encodePlain, type PlainFields } from '../../wire/encode-plain.js';
 import { encodeMessage } from './encode.js';
 
 const encoders = {

@@ -1,7 +1,10 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import { timestampFromMs } from '@bufbuild/protobuf/wkt';
-import { ConversationKind } from '../../api/holdfast/v1/conversation_pb.js';
-import type { ConversationSchema, MessageSchema } from '../../api/holdfast/v1/conversation_pb.js';
+import {
+  ConversationKind,
+  type ConversationSchema,
+  type MessageSchema,
+} from '../../api/holdfast/v1/conversation_pb.js';
 import type { SubscribeResponseSchema } from '../../api/holdfast/v1/message_pb.js';
 import { isGroupId } from '../../chat/context/ids.js';
 import type {

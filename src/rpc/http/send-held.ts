@@ -2,8 +2,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { withReadBarrier } from '../../storage/kv/read-barrier.js';
 import type { HttpContext } from './endpoint.js';
-import { send } from './replies.js';
-import type { Reply } from './replies.js';
+import { send, type Reply } from './replies.js';
 import { isDisconnected } from './request-stream.js';
 import { holdTimeFor } from './retrying-senders.js';
 

@@ -1,9 +1,6 @@
-import { request as plainRequest } from 'node:http';
-import type { IncomingMessage, OutgoingHttpHeaders } from 'node:http';
-import { request as secureRequest } from 'node:https';
-import type { RequestOptions } from 'node:https';
-import { isIP } from 'node:net';
-import type { LookupFunction } from 'node:net';
+import { request as plainRequest, type IncomingMessage, type OutgoingHttpHeaders } from 'node:http';
+import { request as secureRequest, type RequestOptions } from 'node:https';
+import { isIP, type LookupFunction } from 'node:net';
 import { checkServerIdentity } from 'node:tls';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import type { WebPort } from '../node-view.js';

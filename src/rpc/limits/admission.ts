@@ -1,6 +1,5 @@
 import { ChatError } from '../../chat/errors/chat-error.js';
-import { OverloadDetector } from './overload-detector.js';
-import type { OverloadDependencies } from './overload-detector.js';
+import { OverloadDetector, type OverloadDependencies } from './overload-detector.js';
 
 /** An overloaded node refuses calls in this order, and never those that are `exempt`. */
 type Priority = 'signal' | 'subscription' | 'background' | 'ordinary' | 'send' | 'exempt';

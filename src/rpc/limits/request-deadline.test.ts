@@ -1,6 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { RequestDeadline, clusterRequestTimeout } from './request-deadline.js';
-import type { RequestKind } from './request-deadline.js';
+import { RequestDeadline, clusterRequestTimeout, type RequestKind } from './request-deadline.js';
 
 beforeEach(() => {
   vi.useFakeTimers();

@@ -1,10 +1,8 @@
 import { KeyedSemaphore } from '../../chat/concurrency/keyed-semaphore.js';
-import { RateLimit } from '../../chat/concurrency/rate-limit.js';
-import type { Rate } from '../../chat/concurrency/rate-limit.js';
+import { RateLimit, type Rate } from '../../chat/concurrency/rate-limit.js';
 import { yieldToEventLoop } from '../../chat/concurrency/yield-to-event-loop.js';
 import type { Caller, Time } from '../../chat/context/types.js';
-import { ChatError, isRefusal } from '../../chat/errors/chat-error.js';
-import type { Reason } from '../../chat/errors/chat-error.js';
+import { ChatError, isRefusal, type Reason } from '../../chat/errors/chat-error.js';
 import { networkOf, sourceNetwork } from './client-address.js';
 import { ParsedRequests } from './parsed-requests.js';
 import { ReceiveWindows } from './receive-windows.js';

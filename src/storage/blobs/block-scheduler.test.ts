@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
-import { BlockScheduler } from './block-scheduler.js';
-import type { Purpose } from './block-scheduler.js';
+import { BlockScheduler, type Purpose } from './block-scheduler.js';
 
 /** An event loop that only goes on when the test says so. */
 function startLoop() {

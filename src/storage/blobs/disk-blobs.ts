@@ -1,15 +1,22 @@
 import { constants } from 'node:fs';
-import { open, readdir, rename, rm, stat, statfs } from 'node:fs/promises';
-import type { FileHandle } from 'node:fs/promises';
+import { open, readdir, rename, rm, stat, statfs, type FileHandle } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { emptyFolder } from '../../platform/folder/empty-folder.js';
 import { FolderError, isForeign, notOwn } from '../../platform/folder/folder-error.js';
 import { makeFolder } from '../../platform/folder/make-folder.js';
 import { syncFolder } from '../../platform/folder/sync-folder.js';
-import { BlobError, blockBytes, hashOf, inBlocks, isBlock, chunkName } from './blob-store.js';
-import type { BlobStore, FoundChunk, Chunk } from './blob-store.js';
-import { BlockScheduler } from './block-scheduler.js';
-import type { Purpose } from './block-scheduler.js';
+import {
+  BlobError,
+  blockBytes,
+  hashOf,
+  inBlocks,
+  isBlock,
+  chunkName,
+  type BlobStore,
+  type FoundChunk,
+  type Chunk,
+} from './blob-store.js';
+import { BlockScheduler, type Purpose } from './block-scheduler.js';
 
 /**
  * Bytes that are written between two syncs. The file system makes the store beside the files wait for everything that

@@ -1,5 +1,4 @@
-import { BlobError } from './blob-store.js';
-import type { BlobStore } from './blob-store.js';
+import { BlobError, type BlobStore } from './blob-store.js';
 
 const refuse = async () => Promise.reject(new BlobError('UNAVAILABLE', 'this server does not store files'));
 

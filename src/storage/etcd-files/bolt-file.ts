@@ -1,7 +1,6 @@
 // bbolt's file format, version 2: two meta pages, of which the newer names the root of a copy-on-write B+ tree. The values
 // of that tree are buckets, each a tree of its own.
-import { open } from 'node:fs/promises';
-import type { FileHandle } from 'node:fs/promises';
+import { open, type FileHandle } from 'node:fs/promises';
 import { StoreError } from '../kv/store-error.js';
 
 const magic = 0xed0cdaed;

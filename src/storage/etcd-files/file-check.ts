@@ -2,8 +2,7 @@ import { join } from 'node:path';
 import { fromBinary } from '@bufbuild/protobuf';
 import { KeyValueSchema } from '../../cluster/etcd-client/api/mvccpb/kv_pb.js';
 import { BoltFile, damaged } from './bolt-file.js';
-import { checkLog } from './log-check.js';
-import type { CheckDepth, LogSummary } from './log-check.js';
+import { checkLog, type CheckDepth, type LogSummary } from './log-check.js';
 
 /** etcd's database is ordered by revision. The key of a deletion has one byte more. */
 const revisionBytes = 17;

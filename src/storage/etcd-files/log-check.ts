@@ -8,8 +8,7 @@
 import { open, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { clipSpans } from './term-spans.js';
-import type { TermSpan } from './term-spans.js';
+import { clipSpans, type TermSpan } from './term-spans.js';
 import { crc32c, isTorn, recordTypes } from './wal-records.js';
 
 /** The sequence number, and the index of the first entry. */

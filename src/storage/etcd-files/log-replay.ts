@@ -5,17 +5,14 @@ import {
   AlarmType,
   Compare_CompareResult,
   Compare_CompareTarget,
+  type AlarmMember,
+  type AlarmRequest,
+  type Compare,
+  type PutRequest,
+  type RequestOp,
+  type TxnRequest,
 } from '../../cluster/etcd-client/api/etcdserverpb/rpc_pb.js';
-import type {
-  AlarmMember,
-  AlarmRequest,
-  Compare,
-  PutRequest,
-  RequestOp,
-  TxnRequest,
-} from '../../cluster/etcd-client/api/etcdserverpb/rpc_pb.js';
-import { KeyValueSchema } from '../../cluster/etcd-client/api/mvccpb/kv_pb.js';
-import type { KeyValue } from '../../cluster/etcd-client/api/mvccpb/kv_pb.js';
+import { KeyValueSchema, type KeyValue } from '../../cluster/etcd-client/api/mvccpb/kv_pb.js';
 import type { ScratchTable } from './scratch-table.js';
 
 type Operation = RequestOp['request'];

@@ -8,8 +8,7 @@ import type { Entry, KeyRange, ReadRequest, Snapshot } from '../kv/store.js';
 import { validateRange, validateRead } from '../kv/validate.js';
 import { isDamaged, verifySnapshot } from '../kv/value-checksum.js';
 import { LogReplay } from './log-replay.js';
-import { readMemberFiles } from './member-files.js';
-import type { MemberFiles } from './member-files.js';
+import { readMemberFiles, type MemberFiles } from './member-files.js';
 import type { RaftLog } from './raft-log.js';
 import { ScratchTable } from './scratch-table.js';
 

@@ -1,11 +1,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { fromBinary } from '@bufbuild/protobuf';
-import type { DescMessage, MessageShape } from '@bufbuild/protobuf';
-import { AlarmMemberSchema } from '../../cluster/etcd-client/api/etcdserverpb/rpc_pb.js';
-import type { AlarmMember } from '../../cluster/etcd-client/api/etcdserverpb/rpc_pb.js';
-import { KeyValueSchema } from '../../cluster/etcd-client/api/mvccpb/kv_pb.js';
-import type { KeyValue } from '../../cluster/etcd-client/api/mvccpb/kv_pb.js';
+import { fromBinary, type DescMessage, type MessageShape } from '@bufbuild/protobuf';
+import { AlarmMemberSchema, type AlarmMember } from '../../cluster/etcd-client/api/etcdserverpb/rpc_pb.js';
+import { KeyValueSchema, type KeyValue } from '../../cluster/etcd-client/api/mvccpb/kv_pb.js';
 import { StoreError } from '../kv/store-error.js';
 import { BoltFile, damaged } from './bolt-file.js';
 import { RaftLog } from './raft-log.js';

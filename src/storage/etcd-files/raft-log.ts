@@ -8,11 +8,9 @@ import {
   RaftEntrySchema,
   RequestEnvelopeSchema,
   WalSnapshotSchema,
-} from '../../cluster/etcd-client/api/etcdserverpb/log_pb.js';
-import type {
-  InternalRaftRequest,
-  RaftEntry,
-  WalRecord,
+  type InternalRaftRequest,
+  type RaftEntry,
+  type WalRecord,
 } from '../../cluster/etcd-client/api/etcdserverpb/log_pb.js';
 import { batchTime, isBatch } from '../etcd/txn-codec.js';
 import { StoreError } from '../kv/store-error.js';

@@ -6,8 +6,7 @@
 import { StoreError } from '../kv/store-error.js';
 import { MemberCopy } from './member-copy.js';
 import { databasePath, readDatabase } from './member-files.js';
-import { RaftLog } from './raft-log.js';
-import type { LogParts } from './raft-log.js';
+import { RaftLog, type LogParts } from './raft-log.js';
 
 export type Salvage = {
   /** Has no members if it comes from the log alone. */

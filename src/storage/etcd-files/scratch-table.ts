@@ -1,7 +1,6 @@
 import { create } from '@bufbuild/protobuf';
 import Database from 'libsql';
-import { KeyValueSchema } from '../../cluster/etcd-client/api/mvccpb/kv_pb.js';
-import type { KeyValue } from '../../cluster/etcd-client/api/mvccpb/kv_pb.js';
+import { KeyValueSchema, type KeyValue } from '../../cluster/etcd-client/api/mvccpb/kv_pb.js';
 import type { KeySink } from './member-files.js';
 
 /** As in etcd's requests: without an end, the key alone. */

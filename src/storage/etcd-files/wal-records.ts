@@ -1,8 +1,7 @@
 // A segment of etcd's write-ahead log is a row of frames, followed by zeros. A frame is a length of 8 bytes, whose top byte
 // gives the padding, and a record.
 import { fromBinary } from '@bufbuild/protobuf';
-import { WalRecordSchema } from '../../cluster/etcd-client/api/etcdserverpb/log_pb.js';
-import type { WalRecord } from '../../cluster/etcd-client/api/etcdserverpb/log_pb.js';
+import { WalRecordSchema, type WalRecord } from '../../cluster/etcd-client/api/etcdserverpb/log_pb.js';
 import { StoreError } from '../kv/store-error.js';
 
 export const recordTypes = { metadata: 1n, entry: 2n, state: 3n, crc: 4n, snapshot: 5n } as const;

@@ -5,13 +5,11 @@ import { limits } from '../kv/limits.js';
 import type { Moment } from '../kv/moment.js';
 import type { KeyRange, ReadRequest, Snapshot } from '../kv/store.js';
 import { validateRange, validateRead } from '../kv/validate.js';
-import { verifySnapshot } from '../kv/value-checksum.js';
-import type { VerifyOptions } from '../kv/value-checksum.js';
+import { verifySnapshot, type VerifyOptions } from '../kv/value-checksum.js';
 import { budgets } from './budgets.js';
 import { dataPrefix } from './etcd-store.js';
 import { Keyspace } from './keyspace.js';
-import { NarrowPages } from './narrow-pages.js';
-import type { CountedPage } from './narrow-pages.js';
+import { NarrowPages, type CountedPage } from './narrow-pages.js';
 import { readError } from './store-errors.js';
 
 export type EtcdMomentOptions = VerifyOptions & {

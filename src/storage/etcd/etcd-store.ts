@@ -3,11 +3,11 @@ import type { MessageInitShape } from '@bufbuild/protobuf';
 import {
   RangeRequest_SortOrder,
   RangeRequest_SortTarget,
+  type RangeRequestSchema,
+  type RangeResponse,
 } from '../../cluster/etcd-client/api/etcdserverpb/rpc_pb.js';
-import type { RangeRequestSchema, RangeResponse } from '../../cluster/etcd-client/api/etcdserverpb/rpc_pb.js';
 import type { EtcdRequestOptions, EtcdClient } from '../../cluster/etcd-client/etcd-client.js';
-import { DamagedValue } from '../kv/damaged-value.js';
-import type { DamageListener } from '../kv/damaged-value.js';
+import { DamagedValue, type DamageListener } from '../kv/damaged-value.js';
 import { limits } from '../kv/limits.js';
 import { StoreError } from '../kv/store-error.js';
 import type {
@@ -27,16 +27,12 @@ import { hasChecksum, isSchemaRow, toStored, verifySnapshot } from '../kv/value-
 import { BatchedReads } from './batched-reads.js';
 import { budgets } from './budgets.js';
 import { EtcdFeed } from './etcd-feed.js';
-import { ForwardSupervisor } from './forward-supervisor.js';
-import type { ForwardOptions } from './forward-supervisor.js';
-import { Forwarding } from './forwarding.js';
-import type { LeaderNode } from './forwarding.js';
-import { GroupCommit } from './group-commit.js';
-import type { BatchReport } from './group-commit.js';
+import { ForwardSupervisor, type ForwardOptions } from './forward-supervisor.js';
+import { Forwarding, type LeaderNode } from './forwarding.js';
+import { GroupCommit, type BatchReport } from './group-commit.js';
 import { Keyspace } from './keyspace.js';
 import { LeaderWatch } from './leader-watch.js';
-import { readDigest } from './read-digest.js';
-import type { ConfirmRead } from './read-digest.js';
+import { readDigest, type ConfirmRead } from './read-digest.js';
 import { Space } from './space.js';
 import { readError } from './store-errors.js';
 

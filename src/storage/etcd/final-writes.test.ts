@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { anyWrite, apply, keyNames, put, range, remove, text } from '../kv/contract/fixture.js';
-import type { Model } from '../kv/contract/fixture.js';
+import { anyWrite, apply, keyNames, put, range, remove, text, type Model } from '../kv/contract/fixture.js';
 import { isWithin } from '../kv/key-codec.js';
 import type { Write } from '../kv/store.js';
 import { finalWrites, nameOf } from './final-writes.js';

@@ -3,8 +3,7 @@ import type { Commit, CommitResult } from '../kv/store.js';
 import { longestWait } from '../kv/unhurried-pace.js';
 import { batchLimits, budgets } from './budgets.js';
 import type { ForwardOptions, ForwardSupervisor } from './forward-supervisor.js';
-import { sizeOf } from './group-commit.js';
-import type { GroupCommit } from './group-commit.js';
+import { sizeOf, type GroupCommit } from './group-commit.js';
 
 /** The node whose member is the leader. It combines the commits of all nodes in batches. */
 export interface LeaderNode {

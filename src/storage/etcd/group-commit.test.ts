@@ -6,8 +6,7 @@ import { EtcdError } from '../../cluster/etcd-client/etcd-error.js';
 import { bytes, put, range } from '../kv/contract/fixture.js';
 import type { Commit, Write } from '../kv/store.js';
 import { batchLimits, budgets } from './budgets.js';
-import { GroupCommit } from './group-commit.js';
-import type { BatchReport } from './group-commit.js';
+import { GroupCommit, type BatchReport } from './group-commit.js';
 import { Keyspace } from './keyspace.js';
 import { Space } from './space.js';
 

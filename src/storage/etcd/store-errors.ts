@@ -1,8 +1,6 @@
-import { EtcdError } from '../../cluster/etcd-client/etcd-error.js';
-import type { EtcdErrorCode } from '../../cluster/etcd-client/etcd-error.js';
+import { EtcdError, type EtcdErrorCode } from '../../cluster/etcd-client/etcd-error.js';
 import { errorMessage } from '../../platform/text/error-message.js';
-import { StoreError } from '../kv/store-error.js';
-import type { StoreErrorCode } from '../kv/store-error.js';
+import { StoreError, type StoreErrorCode } from '../kv/store-error.js';
 
 // All other codes become UNAVAILABLE if certainly nothing was done, because this member can't serve now. This
 // includes CORRUPT: etcd accepts no writes until an operator has replaced the member whose data differs.

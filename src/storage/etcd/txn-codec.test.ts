@@ -5,8 +5,10 @@ import {
   Compare_CompareTarget,
   TxnRequestSchema,
   TxnResponseSchema,
+  type Compare,
+  type RequestOp,
+  type TxnRequest,
 } from '../../cluster/etcd-client/api/etcdserverpb/rpc_pb.js';
-import type { Compare, RequestOp, TxnRequest } from '../../cluster/etcd-client/api/etcdserverpb/rpc_pb.js';
 import { bytes, put, range, remove, text } from '../kv/contract/fixture.js';
 import type { Commit } from '../kv/store.js';
 import { Keyspace } from './keyspace.js';

@@ -3,14 +3,11 @@ import {
   Compare_CompareTarget,
   TxnRequestSchema,
   TxnResponseSchema,
+  type CompareSchema,
+  type RequestOpSchema,
+  type TxnRequest,
 } from '../../cluster/etcd-client/api/etcdserverpb/rpc_pb.js';
-import type {
-  CompareSchema,
-  RequestOpSchema,
-  TxnRequest,
-} from '../../cluster/etcd-client/api/etcdserverpb/rpc_pb.js';
-import { toHeader } from '../../cluster/etcd-client/response-header.js';
-import type { ResponseHeader } from '../../cluster/etcd-client/response-header.js';
+import { toHeader, type ResponseHeader } from '../../cluster/etcd-client/response-header.js';
 import { decodeBinary, encodeBinary } from '../../platform/protobuf/binary.js';
 import type { Check, Commit, CommitResult, Write } from '../kv/store.js';
 import { finalWrites } from './final-writes.js';

@@ -1,8 +1,7 @@
 // The stored form of a value with a checksum: a marker, the value, and the CRC-32 of the key and those two
 // (docs/development/design/storage.md#checksums). Only the adapters see this form.
 import { crc32 } from 'node:zlib';
-import { DamagedValue } from './damaged-value.js';
-import type { DamageListener } from './damaged-value.js';
+import { DamagedValue, type DamageListener } from './damaged-value.js';
 import { compareKeys, encodeKey } from './key-codec.js';
 import type { Entry, Key, ReadRequest, Snapshot } from './store.js';
 

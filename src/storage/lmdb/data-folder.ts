@@ -8,12 +8,11 @@ import {
   isUnused,
   markerName,
   singleServerFormat,
+  type FolderKind,
 } from '../../platform/folder/marked-folder.js';
-import type { FolderKind } from '../../platform/folder/marked-folder.js';
 import { StoreError } from '../kv/store-error.js';
 import { DamagedDatabase } from './damaged-database.js';
-import { checkFile, emptySum, findDamage } from './file-check.js';
-import type { FileReport } from './file-check.js';
+import { checkFile, emptySum, findDamage, type FileReport } from './file-check.js';
 import { orDamaged } from './lmdb-errors.js';
 
 /** If fewer bytes than this are free, a failed write counts as caused by a full disk. */

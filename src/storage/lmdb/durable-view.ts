@@ -1,8 +1,7 @@
 import type { Transaction } from 'lmdb';
 import type { Entry, KeyRange, ReadRequest, Revision } from '../kv/store.js';
 import type { StoredView } from './batch.js';
-import { readChecksum, readRevision } from './lmdb-files.js';
-import type { LmdbFiles } from './lmdb-files.js';
+import { readChecksum, readRevision, type LmdbFiles } from './lmdb-files.js';
 import { readFrom, countFrom, storedValue } from './lmdb-read.js';
 
 /**

@@ -1,10 +1,19 @@
-import { open } from 'node:fs/promises';
-import type { FileHandle } from 'node:fs/promises';
+import { open, type FileHandle } from 'node:fs/promises';
 import { endianness } from 'node:os';
 import { isDamaged } from '../kv/value-checksum.js';
 import { decodeChecksum, hashBytes, revisionBytes, summedBytes, viewOf } from './checksum.js';
-import { Damage, PageWalk, integerKeys, nodeFlags, read64, readTree, treeBytes } from './page-walk.js';
-import type { Layout, Span, Tree } from './page-walk.js';
+import {
+  Damage,
+  PageWalk,
+  integerKeys,
+  nodeFlags,
+  read64,
+  readTree,
+  treeBytes,
+  type Layout,
+  type Span,
+  type Tree,
+} from './page-walk.js';
 
 // LMDB's file format 2 on 64-bit machines: `MDB_page_header`, followed by `MDB_meta` (libraries/liblmdb/mdb.c
 // in lmdb).

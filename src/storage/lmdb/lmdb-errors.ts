@@ -1,7 +1,6 @@
 import { FolderError, isForeign, notOwn } from '../../platform/folder/folder-error.js';
 import { errorMessage } from '../../platform/text/error-message.js';
-import { StoreError } from '../kv/store-error.js';
-import type { StoreErrorCode } from '../kv/store-error.js';
+import { StoreError, type StoreErrorCode } from '../kv/store-error.js';
 import { DamagedDatabase } from './damaged-database.js';
 
 // lmdb puts the error numbers of LMDB and of the system into `code`.

@@ -2,13 +2,11 @@ import { existsSync } from 'node:fs';
 import { chmod, open as openFile, rename, rm, stat, statfs } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { open } from 'lmdb';
-import type { Database, RootDatabase, Transaction } from 'lmdb';
+import { open, type Database, type RootDatabase, type Transaction } from 'lmdb';
 import type { FolderLock } from '../../platform/folder/folder-lock.js';
 import { syncFolder } from '../../platform/folder/sync-folder.js';
 import type { BatchOutcome, StoredWrite } from './batch.js';
-import { decodeChecksum, encodeChecksum, hashEntry } from './checksum.js';
-import type { Checksum } from './checksum.js';
+import { decodeChecksum, encodeChecksum, hashEntry, type Checksum } from './checksum.js';
 
 const deletedKey = Buffer.from('deleted');
 const revisionKey = Buffer.from('revision');

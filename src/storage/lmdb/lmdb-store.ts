@@ -2,8 +2,7 @@ import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { giveToOwner } from '../../platform/folder/give-to-owner.js';
 import { ChangeRing } from '../kv/change-ring.js';
-import { DamagedValue } from '../kv/damaged-value.js';
-import type { DamageListener } from '../kv/damaged-value.js';
+import { DamagedValue, type DamageListener } from '../kv/damaged-value.js';
 import { StoreError } from '../kv/store-error.js';
 import type {
   RequestOptions,
@@ -20,17 +19,20 @@ import type {
 import { validateCommit, validateRange, validateRead } from '../kv/validate.js';
 import { allowsChecksums, schemaRowKey, toStored, verifySnapshot } from '../kv/value-checksum.js';
 import { decideBatch } from './batch.js';
-import { CommitQueue } from './commit-queue.js';
-import type { Pending } from './commit-queue.js';
-import { DamageWatch } from './damage-watch.js';
-import type { DamageWatchEvents } from './damage-watch.js';
+import { CommitQueue, type Pending } from './commit-queue.js';
+import { DamageWatch, type DamageWatchEvents } from './damage-watch.js';
 import { DataFolder } from './data-folder.js';
-import { DiskSpace, writableBytes } from './disk-space.js';
-import type { StoreSize } from './disk-space.js';
+import { DiskSpace, writableBytes, type StoreSize } from './disk-space.js';
 import { DurableView } from './durable-view.js';
 import { isUnusable, orDamaged, toCommitError, toStoreError } from './lmdb-errors.js';
-import { DatabaseCopy, hasRoomForCopy, openFiles, removeCopy, writeBatch } from './lmdb-files.js';
-import type { LmdbFiles } from './lmdb-files.js';
+import {
+  DatabaseCopy,
+  hasRoomForCopy,
+  openFiles,
+  removeCopy,
+  writeBatch,
+  type LmdbFiles,
+} from './lmdb-files.js';
 import { LmdbMoment } from './lmdb-moment.js';
 import { preallocate } from './preallocate.js';
 import { lockReadersOut } from './reading-lock.js';

@@ -11,8 +11,7 @@ import type { OpenConversation } from '../conversation/open-conversation.js';
 import { PollForm } from '../panels/messages/poll-form.js';
 import type { Look } from '../render/row.js';
 import { voteBox } from '../timeline/poll-rows.js';
-import { ChoicePanel } from '../widgets/choice-panel.js';
-import type { Choice } from '../widgets/choice-panel.js';
+import { ChoicePanel, type Choice } from '../widgets/choice-panel.js';
 import { sentence } from '../widgets/form.js';
 import type { PanelOpener } from '../widgets/panel.js';
 

@@ -5,8 +5,7 @@ import type { ChangeEntry } from '../../client/outbox/outbox-entry.js';
 import type { Message } from '../../client/types.js';
 import type { OpenConversation } from '../conversation/open-conversation.js';
 import { cut } from '../render/text.js';
-import { ChoicePanel } from '../widgets/choice-panel.js';
-import type { Choice } from '../widgets/choice-panel.js';
+import { ChoicePanel, type Choice } from '../widgets/choice-panel.js';
 import type { PanelOpener } from '../widgets/panel.js';
 
 /** Columns of each text, so that both fit on a small screen. The conversation shows them whole. */

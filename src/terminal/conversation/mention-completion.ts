@@ -8,8 +8,7 @@ import {
   suggestedMembers,
   suggestedTeams,
 } from '../../client/input/name-suggestions.js';
-import { typedCommand, typedName } from '../../client/input/typed-name.js';
-import type { TypedName as Mention } from '../../client/input/typed-name.js';
+import { typedCommand, typedName, type TypedName as Mention } from '../../client/input/typed-name.js';
 import type { People } from '../../client/people.js';
 import type { TeamClient } from '../../client/rpc/team-client.js';
 import type { GroupSummary } from '../../client/types.js';

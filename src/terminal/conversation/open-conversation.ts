@@ -20,8 +20,7 @@ import { quoteText } from '../timeline/message-extras.js';
 import { MessageScroll } from '../timeline/message-scroll.js';
 import { ReadReceipt } from '../timeline/read-receipt.js';
 import { ShownMessages } from '../timeline/shown-messages.js';
-import { ConversationDraft } from './conversation-draft.js';
-import type { ConversationDraftDependencies } from './conversation-draft.js';
+import { ConversationDraft, type ConversationDraftDependencies } from './conversation-draft.js';
 import { ConversationSearch } from './conversation-search.js';
 
 /** Older messages are loaded when fewer blocks than this precede the first visible one. */

@@ -1,8 +1,7 @@
 import type { DraftFolder } from '../../client-node/draft-folder.js';
 import type { ChatModel } from '../../client/chat-model.js';
 import type { ChatSession } from '../../client/chat-session.js';
-import { SharedDrafts } from '../../client/drafts/shared-drafts.js';
-import type { DraftStorage } from '../../client/drafts/shared-drafts.js';
+import { SharedDrafts, type DraftStorage } from '../../client/drafts/shared-drafts.js';
 import { PersonalClient } from '../../client/rpc/personal-client.js';
 import type { Draft, Target } from '../../client/types.js';
 

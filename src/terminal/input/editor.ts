@@ -1,5 +1,4 @@
-import { cellsOf, clustersOf, columnsOf, wrapCells } from '../render/text.js';
-import type { Cell, WrappedRow } from '../render/text.js';
+import { cellsOf, clustersOf, columnsOf, wrapCells, type Cell, type WrappedRow } from '../render/text.js';
 
 type Looked = {
   readonly text: string;

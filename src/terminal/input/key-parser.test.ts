@@ -1,8 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { clustersOf } from '../render/text.js';
-import { KeyParser } from './key-parser.js';
-import type { Key } from './key-parser.js';
+import { KeyParser, type Key } from './key-parser.js';
 
 function parse(...chunks: readonly string[]): string[] {
   const parser = new KeyParser();

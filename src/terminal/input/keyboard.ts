@@ -1,6 +1,5 @@
 import { StringDecoder } from 'node:string_decoder';
-import { KeyParser } from './key-parser.js';
-import type { Key } from './key-parser.js';
+import { KeyParser, type Key } from './key-parser.js';
 import { LineEnds } from './line-ends.js';
 
 /**

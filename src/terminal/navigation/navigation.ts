@@ -8,8 +8,7 @@ import type { Conversation, Message, Target } from '../../client/types.js';
 import { OpenConversation } from '../conversation/open-conversation.js';
 import type { TerminalDrafts } from '../conversation/terminal-drafts.js';
 import type { Panel, PanelOpener } from '../widgets/panel.js';
-import { conversationLines, lineFor } from './conversation-lines.js';
-import type { ConversationLine } from './conversation-lines.js';
+import { conversationLines, lineFor, type ConversationLine } from './conversation-lines.js';
 
 /** What keys act on. */
 export type Focus = 'list' | 'messages' | 'text';

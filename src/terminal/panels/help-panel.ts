@@ -1,9 +1,7 @@
 import type { Key } from '../input/key-parser.js';
 import { messageHelp } from '../input/message-keys.js';
-import { shortcut } from '../input/shortcut.js';
-import type { Hint } from '../input/shortcut.js';
-import { row } from '../render/row.js';
-import type { Row } from '../render/row.js';
+import { shortcut, type Hint } from '../input/shortcut.js';
+import { row, type Row } from '../render/row.js';
 import { wrap } from '../render/text.js';
 import type { Panel, PanelHost, View } from '../widgets/panel.js';
 

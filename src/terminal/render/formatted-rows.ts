@@ -1,9 +1,7 @@
-import { shownText } from '../../client/markup/markup-node.js';
+import { shownText, type Item, type MarkupNode } from '../../client/markup/markup-node.js';
 import { codeColors } from './code-colors.js';
-import type { Item, MarkupNode } from '../../client/markup/markup-node.js';
 import { tableRows } from './formatted-table.js';
-import { columnsOfRow, rule } from './row.js';
-import type { Look, Row, Span } from './row.js';
+import { columnsOfRow, rule, type Look, type Row, type Span } from './row.js';
 import { spansOf, wrapSpans } from './styled-text.js';
 
 /** Deeper levels are not indented if that leaves fewer columns. */

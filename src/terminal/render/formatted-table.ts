@@ -1,6 +1,5 @@
 import type { Side, TableRow } from '../../client/markup/markup-node.js';
-import { columnsOfRow } from './row.js';
-import type { Look, Row, Span } from './row.js';
+import { columnsOfRow, type Look, type Row, type Span } from './row.js';
 import { spansOf, wrapSpans } from './styled-text.js';
 
 /** Columns of the terminal that a narrow column of a table keeps. */

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
-import { row } from './row.js';
-import type { Row } from './row.js';
+import { row, type Row } from './row.js';
 import { highlightMatches } from './search-highlights.js';
 
 /** Rows as one text, with what is marked in brackets. */

@@ -1,6 +1,5 @@
 import { printable } from '../../client/display-text/printable.js';
-import { shownText } from '../../client/markup/markup-node.js';
-import type { LabelledLink, MarkupNode } from '../../client/markup/markup-node.js';
+import { shownText, type LabelledLink, type MarkupNode } from '../../client/markup/markup-node.js';
 import type { Look, Row, Span } from './row.js';
 import { cellsOf, wrapCells } from './text.js';
 

@@ -7,8 +7,7 @@ import type { TimelineSnapshot } from '../../client/timeline.js';
 import type { GroupEvent, Message } from '../../client/types.js';
 import { formattedRows } from '../render/formatted-rows.js';
 import { columnsOfRow } from '../render/row.js';
-import { MessageBlocks } from './message-blocks.js';
-import type { BlockOptions } from './message-blocks.js';
+import { MessageBlocks, type BlockOptions } from './message-blocks.js';
 
 const noon = new Date(2026, 10, 24, 12, 0).getTime();
 const day = 86_400_000;

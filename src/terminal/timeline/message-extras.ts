@@ -6,16 +6,14 @@ import { textWith } from '../../model/content/fallback.js';
 import type { Quote } from '../../client/conversations/quotes.js';
 import { callHint } from '../../client/display-text/call-hint.js';
 import { filesText } from '../../client/display-text/files-text.js';
-import { withNames } from '../../client/display-text/people-text.js';
-import type { NameOf } from '../../client/display-text/people-text.js';
+import { withNames, type NameOf } from '../../client/display-text/people-text.js';
 import { printable } from '../../client/display-text/printable.js';
 import { threadSummary } from '../../client/display-text/thread-summary.js';
 import type { Mention } from '../../client/markup/markup-node.js';
 import { plainTextOf } from '../../client/markup/plain-text.js';
 import type { MessageChange } from '../../client/outbox/outbox-change.js';
 import type { FileInfo, Message, MessageExtras, Thread } from '../../client/types.js';
-import { cutRow, row } from '../render/row.js';
-import type { Row, Span } from '../render/row.js';
+import { cutRow, row, type Row, type Span } from '../render/row.js';
 import { cut, wrap } from '../render/text.js';
 
 type QuoteOptions = {

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
 import { row } from '../render/row.js';
-import { MessageScroll } from './message-scroll.js';
-import type { Blocks } from './message-scroll.js';
+import { MessageScroll, type Blocks } from './message-scroll.js';
 
 /** Blocks whose rows are told by their id and number, such as "b1". */
 function blocksOf(sizes: Readonly<Record<string, number>>): Blocks {

@@ -2,8 +2,7 @@ import { pollState } from '../../client/display-text/poll-state.js';
 import { printable } from '../../client/display-text/printable.js';
 import type { Poll, PollOption } from '../../model/content/content.js';
 import { behind } from '../render/formatted-rows.js';
-import { row } from '../render/row.js';
-import type { Row } from '../render/row.js';
+import { row, type Row } from '../render/row.js';
 import { wrap } from '../render/text.js';
 
 const barColumns = 8;

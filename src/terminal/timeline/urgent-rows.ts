@@ -1,7 +1,6 @@
 import { urgentSummary } from '../../client-node/urgent-text.js';
 import type { Message } from '../../client/types.js';
-import { row } from '../render/row.js';
-import type { Row } from '../render/row.js';
+import { row, type Row } from '../render/row.js';
 import { wrap } from '../render/text.js';
 
 /** The state of an urgent message. No rows for other messages. */

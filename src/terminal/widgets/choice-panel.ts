@@ -1,12 +1,9 @@
 import type { Key } from '../input/key-parser.js';
-import { shortcut } from '../input/shortcut.js';
-import type { Hint } from '../input/shortcut.js';
-import { row } from '../render/row.js';
-import type { Row } from '../render/row.js';
+import { shortcut, type Hint } from '../input/shortcut.js';
+import { row, type Row } from '../render/row.js';
 import { wrap } from '../render/text.js';
 import { sentence } from './form.js';
-import { around } from './panel.js';
-import type { Panel, PanelHost, View } from './panel.js';
+import { around, type Panel, type PanelHost, type View } from './panel.js';
 
 export type Choice = {
   /** The letter that chooses it. */

@@ -1,10 +1,8 @@
 import type { Key } from '../input/key-parser.js';
-import { shortcut } from '../input/shortcut.js';
-import type { Hint } from '../input/shortcut.js';
+import { shortcut, type Hint } from '../input/shortcut.js';
 import { row } from '../render/row.js';
 import { wrap } from '../render/text.js';
-import { Form } from './form.js';
-import type { FieldOptions } from './form.js';
+import { Form, type FieldOptions } from './form.js';
 import type { Panel, PanelHost, View } from './panel.js';
 
 export type FormPanelOptions = {

@@ -5,8 +5,7 @@ import { editWith } from '../input/editor-keys.js';
 import { Editor } from '../input/editor.js';
 import type { Key } from '../input/key-parser.js';
 import { shortcut } from '../input/shortcut.js';
-import { row } from '../render/row.js';
-import type { Row } from '../render/row.js';
+import { row, type Row } from '../render/row.js';
 import { cellsOf, clustersOf, columnsOf, wrap } from '../render/text.js';
 import type { View } from './panel.js';
 

@@ -1,5 +1,4 @@
-import { LiveList } from '../../client/state/live-list.js';
-import type { ListChange, ListModel } from '../../client/state/live-list.js';
+import { LiveList, type ListChange, type ListModel } from '../../client/state/live-list.js';
 import type { Row } from '../render/row.js';
 import { sentence } from './form.js';
 import { itemRows } from './panel.js';

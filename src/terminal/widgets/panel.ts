@@ -1,7 +1,6 @@
 import type { Key } from '../input/key-parser.js';
 import type { Hint } from '../input/shortcut.js';
-import { cutRow } from '../render/row.js';
-import type { Row } from '../render/row.js';
+import { cutRow, type Row } from '../render/row.js';
 import type { CursorPosition } from '../render/screen.js';
 import { cut } from '../render/text.js';
 

@@ -1,7 +1,6 @@
 import { printable } from '../../client/display-text/printable.js';
 import type { Key } from '../input/key-parser.js';
-import { shortcut } from '../input/shortcut.js';
-import type { Hint } from '../input/shortcut.js';
+import { shortcut, type Hint } from '../input/shortcut.js';
 import { completePath, pathsIn } from '../input/typed-paths.js';
 import { row } from '../render/row.js';
 import { wrap } from '../render/text.js';

@@ -6,14 +6,11 @@ import type { Page, PageRequest } from '../../client/types.js';
 import { editWith } from '../input/editor-keys.js';
 import { Editor } from '../input/editor.js';
 import type { Key } from '../input/key-parser.js';
-import { shortcut } from '../input/shortcut.js';
-import type { Hint } from '../input/shortcut.js';
-import { row } from '../render/row.js';
-import type { Look, Row } from '../render/row.js';
+import { shortcut, type Hint } from '../input/shortcut.js';
+import { row, type Look, type Row } from '../render/row.js';
 import { columnsOf, cut, wrap } from '../render/text.js';
 import { sentence } from './form.js';
-import { itemRows, tallItemRows } from './panel.js';
-import type { Panel, PanelHost, View } from './panel.js';
+import { itemRows, tallItemRows, type Panel, type PanelHost, type View } from './panel.js';
 
 const pageSize = 50;
 /** Milliseconds after the last key until the request. */

@@ -4,8 +4,7 @@ import { printable } from '../../client/display-text/printable.js';
 import { InteractionClient } from '../../client/rpc/interaction-client.js';
 import { ReminderClient, reminderTag } from '../../client/rpc/reminder-client.js';
 import { ScheduledClient } from '../../client/rpc/scheduled-client.js';
-import { LiveList } from '../../client/state/live-list.js';
-import type { ListChange } from '../../client/state/live-list.js';
+import { LiveList, type ListChange } from '../../client/state/live-list.js';
 import { describe } from '../panels/account/sessions-panel.js';
 import type { Look } from '../render/row.js';
 

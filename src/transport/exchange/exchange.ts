@@ -2,11 +2,9 @@ import type { ExchangeRequest } from '../../api/holdfast/v1/stream_pb.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import type { MemoryHold } from '../../rpc/limits/request-memory.js';
 import { Refusal } from '../../rpc/refusal.js';
-import { RequestContext } from '../../rpc/request-context.js';
-import type { ServerContext } from '../../rpc/request-context.js';
+import { RequestContext, type ServerContext } from '../../rpc/request-context.js';
 import type { RequestLog, RunningRequest } from '../../rpc/request-log.js';
-import { ExchangeCall } from './exchange-call.js';
-import type { CallHost, CarriedRoute } from './exchange-call.js';
+import { ExchangeCall, type CallHost, type CarriedRoute } from './exchange-call.js';
 import {
   framesPerTurn,
   maxRunningCalls,
@@ -17,8 +15,7 @@ import {
 import type { ExchangeLogin, ExchangeLogins, LoginHolder } from './exchange-logins.js';
 import type { ExchangePeer, ExchangeTransport } from './exchange-transport.js';
 import { decodeRequest, encodePong, encodeRefusal } from './frame-codec.js';
-import { FrameWriter } from './frame-writer.js';
-import type { WriteListener } from './frame-writer.js';
+import { FrameWriter, type WriteListener } from './frame-writer.js';
 
 /** What the exchanges of a port share. */
 export interface ExchangePort {

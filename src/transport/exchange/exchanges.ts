@@ -8,8 +8,7 @@ import type { CarriedRoute } from './exchange-call.js';
 import { sweepInterval } from './exchange-limits.js';
 import { ExchangeLogins } from './exchange-logins.js';
 import type { ExchangePeer, ExchangeTransport } from './exchange-transport.js';
-import { Exchange } from './exchange.js';
-import type { ExchangePort } from './exchange.js';
+import { Exchange, type ExchangePort } from './exchange.js';
 
 /** The open exchanges of one port. */
 export class Exchanges implements ExchangePort {

@@ -1,5 +1,8 @@
-import { ExchangeRequestSchema, ExchangeResponseSchema } from '../../api/holdfast/v1/stream_pb.js';
-import type { ExchangeRequest } from '../../api/holdfast/v1/stream_pb.js';
+import {
+  ExchangeRequestSchema,
+  ExchangeResponseSchema,
+  type ExchangeRequest,
+} from '../../api/holdfast/v1/stream_pb.js';
 import { encodeBinary } from '../../platform/protobuf/binary.js';
 import { parseBinary } from '../../rpc/parse-request.js';
 import type { Refusal } from '../../rpc/refusal.js';

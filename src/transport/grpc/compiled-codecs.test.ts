@@ -1,6 +1,13 @@
 import { readdirSync } from 'node:fs';
-import { ScalarType, create, fromBinary, toBinary } from '@bufbuild/protobuf';
-import type { DescField, DescFile, DescMessage } from '@bufbuild/protobuf';
+import {
+  ScalarType,
+  create,
+  fromBinary,
+  toBinary,
+  type DescField,
+  type DescFile,
+  type DescMessage,
+} from '@bufbuild/protobuf';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { SendMessageRequestSchema, SubscribeResponseSchema } from '../../api/holdfast/v1/message_pb.js';

@@ -1,6 +1,5 @@
 import { isPooled, pooledBytes, releaseMessage } from '../../rpc/codec/message-pool.js';
-import { installFramer, prefixBytes } from './grpc-internals.js';
-import type { Framer, GrpcRequest } from './grpc-internals.js';
+import { installFramer, prefixBytes, type Framer, type GrpcRequest } from './grpc-internals.js';
 
 /**
  * Sends all blocks of a response from one buffer. Pooled memory never reaches a socket, so no caller can get the bytes of

@@ -5,8 +5,7 @@ import type { ExchangePeer, ExchangeTransport } from '../exchange/exchange-trans
 import type { Exchanges } from '../exchange/exchanges.js';
 import { setHighWaterMark } from '../../rpc/limits/receive-windows.js';
 import type { Refusal } from '../../rpc/refusal.js';
-import { installFramer, prefixBytes, streamOf } from './grpc-internals.js';
-import type { Framer } from './grpc-internals.js';
+import { installFramer, prefixBytes, streamOf, type Framer } from './grpc-internals.js';
 import { meterInput } from './grpc-memory.js';
 import { toStatus } from './grpc-status.js';
 

@@ -1,21 +1,28 @@
 // Fails when a new version of grpc-js changes something undocumented that the server relies on.
 import { once } from 'node:events';
 import { readFileSync, readdirSync } from 'node:fs';
-import { connect } from 'node:http2';
-import type { IncomingHttpHeaders, OutgoingHttpHeaders } from 'node:http2';
-import { createServer } from 'node:net';
-import type { AddressInfo, Socket } from 'node:net';
-import { Client, Metadata, ServerCredentials, credentials, status } from '@grpc/grpc-js';
-import type {
-  ServerDuplexStream,
-  ServerWritableStream,
-  ServiceError,
-  UntypedHandleCall,
+import { connect, type IncomingHttpHeaders, type OutgoingHttpHeaders } from 'node:http2';
+import { createServer, type AddressInfo, type Socket } from 'node:net';
+import {
+  Client,
+  Metadata,
+  ServerCredentials,
+  credentials,
+  status,
+  type ServerDuplexStream,
+  type ServerWritableStream,
+  type ServiceError,
+  type UntypedHandleCall,
 } from '@grpc/grpc-js';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { setHighWaterMark } from '../../rpc/limits/receive-windows.js';
-import { createHookedServer, installFramer, prefixBytes, streamOf } from './grpc-internals.js';
-import type { ServerHooks } from './grpc-internals.js';
+import {
+  createHookedServer,
+  installFramer,
+  prefixBytes,
+  streamOf,
+  type ServerHooks,
+} from './grpc-internals.js';
 
 type Handler = (call: ServerWritableStream<Buffer, Buffer> & ServerDuplexStream<Buffer, Buffer>) => void;
 

@@ -1,13 +1,14 @@
 // The only file that uses private parts of grpc-js. Its test checks each of them against the installed version, and
 // docs/development/design/connections.md#private-apis-of-grpc-js-and-nodejs says why no public interface will do.
 import type { IncomingHttpHeaders, ServerHttp2Stream, Settings } from 'node:http2';
-import { Server, status } from '@grpc/grpc-js';
-import type {
-  ChannelOptions,
-  ServerInterceptingCall,
-  ServerInterceptingCallInterface,
-  ServerInterceptor,
-  ServerUnaryCall,
+import {
+  Server,
+  status,
+  type ChannelOptions,
+  type ServerInterceptingCall,
+  type ServerInterceptingCallInterface,
+  type ServerInterceptor,
+  type ServerUnaryCall,
 } from '@grpc/grpc-js';
 
 /** What the handlers of all kinds of methods get. */

@@ -1,8 +1,7 @@
 // grpc-js decompresses messages as they arrive, before any handler knows who has sent them. These functions leave that
 // to `screenRequest`.
 import type { ServerHttp2Stream } from 'node:http2';
-import { needsScreening, screenRequest } from '../../rpc/auth/screen-request.js';
-import type { ScreenedRoute } from '../../rpc/auth/screen-request.js';
+import { needsScreening, screenRequest, type ScreenedRoute } from '../../rpc/auth/screen-request.js';
 import { decompress } from '../../rpc/decompress.js';
 import { maxAnonymousBytes } from '../../rpc/parse-request.js';
 import { Refusal } from '../../rpc/refusal.js';

@@ -10,8 +10,7 @@ import { defaultLimits } from '../../config/limits-config.js';
 import { RequestLimits } from '../../rpc/limits/request-limits.js';
 import type { ServerContext } from '../../rpc/request-context.js';
 import { RequestLog } from '../../rpc/request-log.js';
-import { stream } from '../../rpc/route.js';
-import type { StreamRoute } from '../../rpc/route.js';
+import { stream, type StreamRoute } from '../../rpc/route.js';
 import { GrpcServer } from './grpc-server.js';
 
 type Item = { resumeToken: string };

@@ -1,22 +1,23 @@
 import { generationIn } from '../../wire/generation.js';
 import { constants } from 'node:http2';
 import { createRequire } from 'node:module';
-import { createServer } from 'node:net';
-import type { Socket } from 'node:net';
-import { toBinary } from '@bufbuild/protobuf';
-import type { DescFile, Message } from '@bufbuild/protobuf';
+import { createServer, type Socket } from 'node:net';
+import { toBinary, type DescFile, type Message } from '@bufbuild/protobuf';
 import { FileDescriptorProtoSchema } from '@bufbuild/protobuf/wkt';
-import { Metadata, ServerCredentials, logVerbosity, setLogVerbosity } from '@grpc/grpc-js';
-import type {
-  ChannelOptions,
-  MethodDefinition,
-  Server,
-  ServerDuplexStream,
-  ServerReadableStream,
-  ServerUnaryCall,
-  ServerWritableStream,
-  UntypedHandleCall,
-  sendUnaryData,
+import {
+  Metadata,
+  ServerCredentials,
+  logVerbosity,
+  setLogVerbosity,
+  type ChannelOptions,
+  type MethodDefinition,
+  type Server,
+  type ServerDuplexStream,
+  type ServerReadableStream,
+  type ServerUnaryCall,
+  type ServerWritableStream,
+  type UntypedHandleCall,
+  type sendUnaryData,
 } from '@grpc/grpc-js';
 import type * as reflectionLibrary from '@grpc/reflection';
 import type * as healthLibrary from 'grpc-health-check';
@@ -27,8 +28,7 @@ import { baseWindow, setHighWaterMark } from '../../rpc/limits/receive-windows.j
 import type { PeerGate } from '../../rpc/node-view.js';
 import { exceedsMaxTimer } from '../network/timeout-header.js';
 import { TcpPort } from '../network/tcp-port.js';
-import { createTlsServer } from '../network/tls-server.js';
-import type { ServerCertificates } from '../network/tls-server.js';
+import { createTlsServer, type ServerCertificates } from '../network/tls-server.js';
 import { createMutualTlsServer, peerKeyOf } from '../peer-channel/mutual-tls.js';
 import { peerHeaders } from '../peer-channel/peer-headers.js';
 import { PskAcceptor } from '../peer-channel/psk-acceptor.js';
@@ -37,22 +37,18 @@ import { correctDate } from '../network/correct-date.js';
 import { senderOf } from '../../rpc/auth/screen-request.js';
 import { binarySize } from '../../rpc/request-size.js';
 import { maxRequestBytes, parseBinary } from '../../rpc/parse-request.js';
-import { RequestContext } from '../../rpc/request-context.js';
-import type { ServerContext } from '../../rpc/request-context.js';
+import { RequestContext, type ServerContext } from '../../rpc/request-context.js';
 import type { RequestLog } from '../../rpc/request-log.js';
 import type { DuplexRoute, Route, StreamRoute, UnaryRoute, UploadRoute } from '../../rpc/route.js';
 import { GrpcDuplex } from './grpc-duplex.js';
 import { serveExchange } from './grpc-exchange.js';
-import { createHookedServer, streamOf } from './grpc-internals.js';
-import type { GrpcRequest } from './grpc-internals.js';
+import { createHookedServer, streamOf, type GrpcRequest } from './grpc-internals.js';
 import { countRequest, holdOf } from './grpc-memory.js';
 import { deferDecompression, screenMessages, screenSingle, takeCompressed } from './grpc-requests.js';
 import { statusOf, toStatus, withReason } from './grpc-status.js';
 import { GrpcStream } from './grpc-stream.js';
-import { trackWatches } from './health-watches.js';
-import type { HealthWatch } from './health-watches.js';
-import { addLazyServices } from './lazy-services.js';
-import type { ServiceTarget } from './lazy-services.js';
+import { trackWatches, type HealthWatch } from './health-watches.js';
+import { addLazyServices, type ServiceTarget } from './lazy-services.js';
 
 type Bytes = Buffer;
 

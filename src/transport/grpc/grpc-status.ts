@@ -1,7 +1,5 @@
-import type { StatusObject } from '@grpc/grpc-js';
-import { Metadata, status } from '@grpc/grpc-js';
-import { ChatError } from '../../chat/errors/chat-error.js';
-import type { Reason } from '../../chat/errors/chat-error.js';
+import { Metadata, status, type StatusObject } from '@grpc/grpc-js';
+import { ChatError, type Reason } from '../../chat/errors/chat-error.js';
 import { Refusal } from '../../rpc/refusal.js';
 import type { GrpcStatus } from './grpc-internals.js';
 

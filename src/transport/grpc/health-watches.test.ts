@@ -1,8 +1,7 @@
 import { EventEmitter } from 'node:events';
 import { HealthImplementation } from 'grpc-health-check';
 import { expect, it } from 'vitest';
-import { trackWatches } from './health-watches.js';
-import type { HealthWatch } from './health-watches.js';
+import { trackWatches, type HealthWatch } from './health-watches.js';
 
 it('answers watches of unknown services, and keeps no memory for each of their names', () => {
   const health = new HealthImplementation({ chat: 'SERVING' });

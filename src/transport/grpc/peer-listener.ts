@@ -1,8 +1,7 @@
 import { isIPv6 } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import type { Logger } from 'pino';
-import { Job } from '../../platform/jobs/job.js';
-import type { JobObserver } from '../../platform/jobs/job.js';
+import { Job, type JobObserver } from '../../platform/jobs/job.js';
 import { isLoopback } from '../network/bind-address.js';
 import type { GrpcServer } from './grpc-server.js';
 

@@ -5,8 +5,7 @@ import { ChatError } from '../../chat/errors/chat-error.js';
 import type { PagingCallbacks } from '../../features/paging/contact-methods/paging-providers.js';
 import { allowEveryOrigin, handlePreflight } from '../../rpc/http/cors.js';
 import { send } from '../../rpc/http/replies.js';
-import { endpoint } from '../../rpc/http/endpoint.js';
-import type { Endpoint, HttpContext } from '../../rpc/http/endpoint.js';
+import { endpoint, type Endpoint, type HttpContext } from '../../rpc/http/endpoint.js';
 import { bodyOf } from '../../rpc/http/request-body.js';
 import { textSize } from '../../rpc/request-size.js';
 

@@ -1,19 +1,26 @@
 import { generationIn } from '../../wire/generation.js';
-import { createServer } from 'node:http';
-import type { IncomingMessage, Server, ServerResponse } from 'node:http';
-import { constants } from 'node:http2';
-import type { Http2SecureServer, ServerHttp2Session, ServerHttp2Stream } from 'node:http2';
+import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
+import {
+  constants,
+  type Http2SecureServer,
+  type ServerHttp2Session,
+  type ServerHttp2Stream,
+} from 'node:http2';
 import type { Socket } from 'node:net';
 import type { DescMethod, Message } from '@bufbuild/protobuf';
-import { createConnectRouter, createContextKey, createContextValues } from '@connectrpc/connect';
-import type { ConnectRouter, HandlerContext } from '@connectrpc/connect';
+import {
+  createConnectRouter,
+  createContextKey,
+  createContextValues,
+  type ConnectRouter,
+  type HandlerContext,
+} from '@connectrpc/connect';
 import { universalRequestFromNodeRequest, universalResponseToNodeResponse } from '@connectrpc/connect-node';
 import type { UniversalHandler } from '@connectrpc/connect/protocol';
 import { errorToJsonBytes } from '@connectrpc/connect/protocol-connect';
 import type { Logger } from 'pino';
 import type { CallbackReceiver } from '../../adapters/phones/callback-receiver.js';
-import { ChatError } from '../../chat/errors/chat-error.js';
-import type { Reason } from '../../chat/errors/chat-error.js';
+import { ChatError, type Reason } from '../../chat/errors/chat-error.js';
 import type { Chat } from '../../features/create-chat.js';
 import { features } from '../../features/features.js';
 import { isSameBytes } from '../../platform/text/same-bytes.js';
@@ -26,17 +33,14 @@ import type { MemoryHold, Connection } from '../../rpc/limits/request-memory.js'
 import type { RequestDeadline } from '../../rpc/limits/request-deadline.js';
 import { binarySize, textSize } from '../../rpc/request-size.js';
 import { TcpPort } from '../network/tcp-port.js';
-import { createHttpsServer } from '../network/tls-server.js';
-import type { ServerCertificates } from '../network/tls-server.js';
+import { createHttpsServer, type ServerCertificates } from '../network/tls-server.js';
 import { admitConnections } from '../network/admit-connections.js';
 import { correctDate } from '../network/correct-date.js';
 import { binaryOptions, maxRequestBytes } from '../../rpc/parse-request.js';
 import { Refusal } from '../../rpc/refusal.js';
-import { RequestContext } from '../../rpc/request-context.js';
-import type { Screening, ServerContext } from '../../rpc/request-context.js';
+import { RequestContext, type Screening, type ServerContext } from '../../rpc/request-context.js';
 import type { RequestLog } from '../../rpc/request-log.js';
-import { policyLookup } from '../../rpc/route.js';
-import type { PolicyLookup, Route } from '../../rpc/route.js';
+import { policyLookup, type PolicyLookup, type Route } from '../../rpc/route.js';
 import { acceptSocketMode } from '../slack/socket-mode/open-connection.js';
 import { responsePath, socketPath } from '../slack/socket-mode/paths.js';
 import { handlePreflight, allowEveryOrigin } from '../../rpc/http/cors.js';
@@ -47,14 +51,12 @@ import { cutOffSlowReader } from './slow-reader.js';
 import { UpgradeRequest } from './upgrade-request.js';
 import type { WebFiles } from './web-files.js';
 import { WebPage, redirectForGuess } from './web-page.js';
-import { explainable } from './web-request.js';
-import type { Screen } from './web-request.js';
+import { explainable, type Screen } from './web-request.js';
 import { phoneCallbacks } from './phone-callbacks.js';
 import { handleSlackApi, slackApiPath } from '../slack/slack-requests.js';
 import { handleSlackResponse } from '../slack/slack-responses.js';
 import { WebhookRelay } from '../../rpc/http/webhook-relay.js';
-import { endpoint, endpointLookup } from '../../rpc/http/endpoint.js';
-import type { Endpoint, HttpContext } from '../../rpc/http/endpoint.js';
+import { endpoint, endpointLookup, type Endpoint, type HttpContext } from '../../rpc/http/endpoint.js';
 import { securityHeaders } from '../../rpc/http/security-headers.js';
 import { acceptWebSocket } from './websocket-exchange.js';
 

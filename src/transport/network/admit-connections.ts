@@ -1,5 +1,4 @@
-import { networkOf } from '../../rpc/limits/client-address.js';
-import type { ClientAddresses } from '../../rpc/limits/client-address.js';
+import { networkOf, type ClientAddresses } from '../../rpc/limits/client-address.js';
 import type { RequestLimits } from '../../rpc/limits/request-limits.js';
 import type { Admit } from './tcp-port.js';
 import type { RequestLog } from '../../rpc/request-log.js';

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
-import { ConfigError } from '../../config/config.js';
-import type { Config } from '../../config/config.js';
+import { ConfigError, type Config } from '../../config/config.js';
 import { defaultLimits } from '../../config/limits-config.js';
 import { hostOf, isLoopback, requireSafeAddresses } from './bind-address.js';
 

@@ -6,8 +6,7 @@ import {
 } from '../../cluster/etcd-supervisor/listen-address.js';
 import { AddressBook } from '../../cluster/names/address-book.js';
 import { programName } from '../../platform/text/program-name.js';
-import { ConfigError } from '../../config/config.js';
-import type { Config } from '../../config/config.js';
+import { ConfigError, type Config } from '../../config/config.js';
 import { ownFolder } from '../../config/own-folder.js';
 
 export { isLoopback };

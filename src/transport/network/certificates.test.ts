@@ -6,8 +6,8 @@ import {
   makeCertificate,
   readCertificate,
   replaceCertificate,
+  type TestCertificate,
 } from '../../../test/testkit/server/certificates.js';
-import type { TestCertificate } from '../../../test/testkit/server/certificates.js';
 import { ConfigError } from '../../config/config.js';
 import { Certificates } from './certificates.js';
 

@@ -1,12 +1,10 @@
 import { constants } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import type { Logger } from 'pino';
-import { Job } from '../../platform/jobs/job.js';
-import type { JobObserver } from '../../platform/jobs/job.js';
+import { Job, type JobObserver } from '../../platform/jobs/job.js';
 import type { TlsConfig } from '../../config/config.js';
 import { day } from '../../platform/time/durations.js';
-import { readTlsFiles } from './tls-files.js';
-import type { TlsMaterial } from './tls-files.js';
+import { readTlsFiles, type TlsMaterial } from './tls-files.js';
 
 /** Milliseconds between checks of the files. A change is used once two checks in a row find the same files. */
 const lookInterval = 1_000;

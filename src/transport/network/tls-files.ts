@@ -1,12 +1,10 @@
-import { X509Certificate, createPrivateKey } from 'node:crypto';
-import type { KeyObject } from 'node:crypto';
+import { X509Certificate, createPrivateKey, type KeyObject } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { isIP } from 'node:net';
 import { createSecureContext } from 'node:tls';
 import { errorMessage } from '../../platform/text/error-message.js';
 import { whyUnreadable } from '../../platform/text/why-unreadable.js';
-import { ConfigError } from '../../config/config.js';
-import type { TlsConfig } from '../../config/config.js';
+import { ConfigError, type TlsConfig } from '../../config/config.js';
 import { isLoopback } from './bind-address.js';
 
 /** The contents of the files of `tls`, which have been checked to match. */

@@ -1,9 +1,12 @@
 import { IncomingMessage } from 'node:http';
-import { createSecureServer } from 'node:http2';
-import type { Http2SecureServer, Http2ServerRequest, Http2ServerResponse } from 'node:http2';
+import {
+  createSecureServer,
+  type Http2SecureServer,
+  type Http2ServerRequest,
+  type Http2ServerResponse,
+} from 'node:http2';
 import type { Socket } from 'node:net';
-import { createServer } from 'node:tls';
-import type { SecureContext, Server, TLSSocket, TlsOptions } from 'node:tls';
+import { createServer, type SecureContext, type Server, type TLSSocket, type TlsOptions } from 'node:tls';
 import { baseWindow } from '../../rpc/limits/receive-windows.js';
 import type { TlsMaterial } from './tls-files.js';
 

@@ -1,13 +1,10 @@
 import { X509Certificate } from 'node:crypto';
 import type { Http2Session } from 'node:http2';
-import { createServer } from 'node:tls';
-import type { Server, TLSSocket } from 'node:tls';
-import { credentials } from '@grpc/grpc-js';
-import type { ChannelCredentials } from '@grpc/grpc-js';
+import { createServer, type Server, type TLSSocket } from 'node:tls';
+import { credentials, type ChannelCredentials } from '@grpc/grpc-js';
 import { keyFingerprint } from '../../cluster/certs/node-certificate.js';
 import type { TlsMaterial } from '../network/tls-files.js';
-import { handshakeTimeout } from '../network/tls-server.js';
-import type { ServerCertificates } from '../network/tls-server.js';
+import { handshakeTimeout, type ServerCertificates } from '../network/tls-server.js';
 
 export type NodeCertificate = Pick<TlsMaterial, 'cert' | 'key' | 'ca'>;
 

@@ -1,9 +1,7 @@
 import type { Socket } from 'node:net';
-import { createServer } from 'node:tls';
-import type { Server, TLSSocket } from 'node:tls';
+import { createServer, type Server, type TLSSocket } from 'node:tls';
 import { handshakeTimeout } from '../network/tls-server.js';
-import { derivePsk, pskIdentity, pskIdentityOf, pskOptions } from './psk.js';
-import type { SecretSource } from './psk.js';
+import { derivePsk, pskIdentity, pskIdentityOf, pskOptions, type SecretSource } from './psk.js';
 
 /** The type and the header of the TLS record with a ClientHello (RFC 8446, 5.1). */
 const handshakeRecord = 22;

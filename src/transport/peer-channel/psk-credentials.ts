@@ -1,8 +1,6 @@
 import type { Socket } from 'node:net';
-import { connect } from 'node:tls';
-import type { TLSSocket } from 'node:tls';
-import { CallCredentials, ChannelCredentials } from '@grpc/grpc-js';
-import type { experimental } from '@grpc/grpc-js';
+import { connect, type TLSSocket } from 'node:tls';
+import { CallCredentials, ChannelCredentials, type experimental } from '@grpc/grpc-js';
 import { handshakeTimeout } from '../network/tls-server.js';
 import { derivePsk, pskIdentityOf, pskOptions } from './psk.js';
 

@@ -3,8 +3,7 @@ import { levels } from '../../wire/names.js';
 import { patientSession, session } from '../../rpc/auth/policies.js';
 import { decodeKinds, decodeSeq, decodeTarget, decodeTime } from '../../rpc/codec/decode.js';
 import { encodeConversation, encodeConversationFor } from '../../rpc/codec/encode.js';
-import { unary } from '../../rpc/route.js';
-import type { Route } from '../../rpc/route.js';
+import { unary, type Route } from '../../rpc/route.js';
 
 const { method } = ConversationService;
 

@@ -5,8 +5,7 @@ import { session } from '../../rpc/auth/policies.js';
 import { decodeJoin, decodeSettings, decodeTime } from '../../rpc/codec/decode.js';
 import { encodeInvitation, encodeSummary } from '../../rpc/codec/encode-group.js';
 import { encodeConversation, encodeConversationFor } from '../../rpc/codec/encode.js';
-import { unary } from '../../rpc/route.js';
-import type { Routes } from '../../rpc/route.js';
+import { unary, type Routes } from '../../rpc/route.js';
 
 const { method } = ConversationService;
 

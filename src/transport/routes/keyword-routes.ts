@@ -1,7 +1,6 @@
 import { ActivityService } from '../../api/holdfast/v1/activity_pb.js';
 import { session } from '../../rpc/auth/policies.js';
-import { unary } from '../../rpc/route.js';
-import type { Route } from '../../rpc/route.js';
+import { unary, type Route } from '../../rpc/route.js';
 
 const { method } = ActivityService;
 

@@ -1,5 +1,4 @@
-import { MessageService } from '../../api/holdfast/v1/message_pb.js';
-import type { EditBase as ApiEditBase } from '../../api/holdfast/v1/message_pb.js';
+import { MessageService, type EditBase as ApiEditBase } from '../../api/holdfast/v1/message_pb.js';
 import { maxEdits } from '../../chat/commits/messages/log-commit-builder.js';
 import { buttonBytes, buttonsIn } from '../../chat/message-log/buttons.js';
 import { abridgerFor } from '../../chat/message-views/abridged-teams.js';
@@ -9,8 +8,7 @@ import type { EditBase } from '../../model/edit-base.js';
 import { decodeContentInput } from '../../wire/content.js';
 import { cachedSession, session } from '../../rpc/auth/policies.js';
 import { decodeEncrypted, decodeOptionalSeq, decodeSeq, decodeTime } from '../../rpc/codec/decode.js';
-import { unary } from '../../rpc/route.js';
-import type { Route } from '../../rpc/route.js';
+import { unary, type Route } from '../../rpc/route.js';
 
 const { method } = MessageService;
 

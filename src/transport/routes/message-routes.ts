@@ -1,5 +1,4 @@
-import { MessageService } from '../../api/holdfast/v1/message_pb.js';
-import type { SendMessageRequest } from '../../api/holdfast/v1/message_pb.js';
+import { MessageService, type SendMessageRequest } from '../../api/holdfast/v1/message_pb.js';
 import type { Caller } from '../../chat/context/types.js';
 import { buttonBytes, buttonsIn } from '../../chat/message-log/buttons.js';
 import { abridgerFor } from '../../chat/message-views/abridged-teams.js';
@@ -20,8 +19,7 @@ import { encodeThread } from '../../rpc/codec/encode-threads.js';
 import { encodeEvent } from '../../rpc/codec/encode.js';
 import { eventBytes } from '../../rpc/codec/event-bytes.js';
 import type { Policy } from '../../rpc/policy.js';
-import { stream, unary } from '../../rpc/route.js';
-import type { Route } from '../../rpc/route.js';
+import { stream, unary, type Route } from '../../rpc/route.js';
 
 const { method } = MessageService;
 

@@ -4,8 +4,7 @@ import { presences } from '../../wire/names.js';
 import { patientSession, session } from '../../rpc/auth/policies.js';
 import { decodeTime } from '../../rpc/codec/decode.js';
 import { encodeProfile } from '../../rpc/codec/encode.js';
-import { unary } from '../../rpc/route.js';
-import type { Route } from '../../rpc/route.js';
+import { unary, type Route } from '../../rpc/route.js';
 
 const { method } = PeopleService;
 

@@ -2,8 +2,7 @@ import { PersonalService } from '../../api/holdfast/v1/personal_pb.js';
 import { sections } from '../../wire/names.js';
 import { session } from '../../rpc/auth/policies.js';
 import { decodeSeq } from '../../rpc/codec/decode.js';
-import { unary } from '../../rpc/route.js';
-import type { Route } from '../../rpc/route.js';
+import { unary, type Route } from '../../rpc/route.js';
 
 const { method } = PersonalService;
 

@@ -1,8 +1,7 @@
 import { LayoutSchema } from '../../api/holdfast/v1/account_pb.js';
 import { PreferenceService } from '../../api/holdfast/v1/preference_pb.js';
 import { session } from '../../rpc/auth/policies.js';
-import { unary } from '../../rpc/route.js';
-import type { Route } from '../../rpc/route.js';
+import { unary, type Route } from '../../rpc/route.js';
 import { namesOf } from '../../wire/enum-names.js';
 
 const { method } = PreferenceService;

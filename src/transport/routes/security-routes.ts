@@ -2,8 +2,7 @@ import { SecurityService } from '../../api/holdfast/v1/security_pb.js';
 import type { Chat } from '../../features/create-chat.js';
 import { passkeySite } from '../../rpc/auth/passkey-site.js';
 import { anybody, session } from '../../rpc/auth/policies.js';
-import { unary } from '../../rpc/route.js';
-import type { Routes } from '../../rpc/route.js';
+import { unary, type Routes } from '../../rpc/route.js';
 
 const { method } = SecurityService;
 

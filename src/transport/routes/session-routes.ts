@@ -5,8 +5,7 @@ import { loginResponse, secondFactorOf } from '../../rpc/auth/login-steps.js';
 import { anybody, cachedSession, session } from '../../rpc/auth/policies.js';
 import { encodeSession } from '../../rpc/codec/encode.js';
 import { networkOf } from '../../rpc/limits/client-address.js';
-import { unary } from '../../rpc/route.js';
-import type { Routes } from '../../rpc/route.js';
+import { unary, type Routes } from '../../rpc/route.js';
 
 const { method } = SessionService;
 

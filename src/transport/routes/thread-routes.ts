@@ -2,8 +2,7 @@ import { ThreadService } from '../../api/holdfast/v1/thread_pb.js';
 import { session } from '../../rpc/auth/policies.js';
 import { decodeOptionalSeq, decodeSeq } from '../../rpc/codec/decode.js';
 import { encodeThread } from '../../rpc/codec/encode-threads.js';
-import { unary } from '../../rpc/route.js';
-import type { Route } from '../../rpc/route.js';
+import { unary, type Route } from '../../rpc/route.js';
 
 const { method } = ThreadService;
 

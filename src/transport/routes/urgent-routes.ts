@@ -4,8 +4,7 @@ import { encodeTimelineEntry } from '../../wire/urgent-timeline.js';
 import { requireOwnMessage } from '../../rpc/auth/bot-scopes.js';
 import { session } from '../../rpc/auth/policies.js';
 import { decodeSeq, decodeTime } from '../../rpc/codec/decode.js';
-import { unary } from '../../rpc/route.js';
-import type { Routes } from '../../rpc/route.js';
+import { unary, type Routes } from '../../rpc/route.js';
 
 const { method } = UrgentService;
 

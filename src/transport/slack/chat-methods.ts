@@ -8,10 +8,8 @@ import { isSet } from './arguments.js';
 import { channelId, tsOf } from './ids.js';
 import { channelOf, findMessage, messageAt, peerOf, userOf } from './lookup.js';
 import { messageJson } from './message-json.js';
-import { SlackError } from './method.js';
-import type { SlackCall } from './method.js';
-import { parsePost } from './parse-post.js';
-import type { Post } from './parse-post.js';
+import { SlackError, type SlackCall } from './method.js';
+import { parsePost, type Post } from './parse-post.js';
 import { settle } from './settle.js';
 import { showMessages } from './show-messages.js';
 

@@ -8,8 +8,7 @@ import type { Conversation } from '../../model/types.js';
 import { isSet, listIn } from './arguments.js';
 import { channelId, slackId } from './ids.js';
 import { channelName, channelOf, peerOf, userOf } from './lookup.js';
-import { SlackError } from './method.js';
-import type { SlackCall } from './method.js';
+import { SlackError, type SlackCall } from './method.js';
 import { nextCursor, pageOf } from './pagination.js';
 import { settle } from './settle.js';
 

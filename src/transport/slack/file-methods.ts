@@ -9,8 +9,7 @@ import { sendPost } from './chat-methods.js';
 import { idOf, slackId } from './ids.js';
 import { channelOf } from './lookup.js';
 import { fileJson } from './message-json.js';
-import { SlackError } from './method.js';
-import type { SlackCall } from './method.js';
+import { SlackError, type SlackCall } from './method.js';
 import { parsePost } from './parse-post.js';
 import { settle } from './settle.js';
 

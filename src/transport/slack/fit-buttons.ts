@@ -1,8 +1,7 @@
 import { areValidButtons } from '../../chat/message-log/buttons.js';
 import type { Button } from '../../model/content/content.js';
 import { interactionLimits } from '../../model/content/interactions.js';
-import { shortened } from '../../model/slack/controls.js';
-import type { Control } from '../../model/slack/controls.js';
+import { shortened, type Control } from '../../model/slack/controls.js';
 import type { PayloadPart } from '../../model/slack/payload-part.js';
 import { buttonId, legacyRowId } from './button-ids.js';
 import type { Warning, Warnings } from './warnings.js';

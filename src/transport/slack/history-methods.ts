@@ -4,8 +4,7 @@ import type { Conversation, Message } from '../../model/types.js';
 import { isSet } from './arguments.js';
 import { tsOf } from './ids.js';
 import { channelOf, findMessage } from './lookup.js';
-import { SlackError } from './method.js';
-import type { SlackCall } from './method.js';
+import { SlackError, type SlackCall } from './method.js';
 import { itemsOf, nextCursor, pageOf } from './pagination.js';
 import { showMessages } from './show-messages.js';
 

@@ -7,8 +7,7 @@ import { isBot } from '../../model/bots.js';
 import type { Conversation, Member, Message, Profile } from '../../model/types.js';
 import { errorName } from './error-names.js';
 import { conversationIdOf, idOf, seqsOf, tsOf } from './ids.js';
-import { SlackError } from './method.js';
-import type { SlackCall } from './method.js';
+import { SlackError, type SlackCall } from './method.js';
 import { itemsOf } from './pagination.js';
 
 type Asker = Pick<SlackCall, 'call' | 'caller'>;

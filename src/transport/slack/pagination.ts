@@ -1,8 +1,7 @@
 import type { PageRequest } from '../../chat/context/types.js';
 import { maxPageSize } from '../../chat/pagination/pagination.js';
 import type { Page } from '../../model/types.js';
-import { SlackError } from './method.js';
-import type { SlackCall } from './method.js';
+import { SlackError, type SlackCall } from './method.js';
 
 export function pageOf({ args }: SlackCall, defaultSize = 100): PageRequest {
   if (!/^\d*$/.test(args.text('limit'))) throw new SlackError('invalid_limit');

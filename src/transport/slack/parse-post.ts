@@ -10,15 +10,13 @@ import type { Button } from '../../model/content/content.js';
 import { interactionLimits } from '../../model/content/interactions.js';
 import { joined } from '../../model/markup/markup-writer.js';
 import { firstWords } from '../../model/markup/plain-text.js';
-import { controlsIn, missingControlsNote } from '../../model/slack/controls.js';
-import type { Control } from '../../model/slack/controls.js';
+import { controlsIn, missingControlsNote, type Control } from '../../model/slack/controls.js';
 import { loadEmojiNames } from '../../model/slack/emoji-names.js';
 import { PayloadPart } from '../../model/slack/payload-part.js';
 import { fitButtons } from './fit-buttons.js';
 import { conversationIdOf, idOf } from './ids.js';
 import { channelName, findConversation } from './lookup.js';
-import { SlackError } from './method.js';
-import type { SlackCall } from './method.js';
+import { SlackError, type SlackCall } from './method.js';
 
 export type Post = { readonly text: string; readonly buttons: readonly Button[] };
 type Poster = Omit<SlackCall, 'origin'>;

@@ -1,8 +1,7 @@
 import { shortcodeOf } from '../../model/custom-emoji.js';
 import { loadEmojiNames, loadNameOfEmoji } from '../../model/slack/emoji-names.js';
 import { messageAt } from './lookup.js';
-import { SlackError } from './method.js';
-import type { SlackCall } from './method.js';
+import { SlackError, type SlackCall } from './method.js';
 import { settle } from './settle.js';
 
 export async function react(request: SlackCall, remove: boolean): Promise<object> {

@@ -7,8 +7,7 @@ import { originOf } from './origin.js';
 import { responsePath } from './socket-mode/paths.js';
 import { respond } from './socket-mode/responses.js';
 import { Warnings } from './warnings.js';
-import { answerSlack } from './slack-requests.js';
-import type { SlackContext } from './slack-requests.js';
+import { answerSlack, type SlackContext } from './slack-requests.js';
 
 /** Answers a request to a `response_url`. */
 export async function handleSlackResponse(

@@ -3,8 +3,7 @@ import type { Profile } from '../../model/types.js';
 import { contactPage } from './contact-list.js';
 import { appId, idOf, slackId, team, teamId } from './ids.js';
 import { userOf } from './lookup.js';
-import { SlackError } from './method.js';
-import type { SlackCall } from './method.js';
+import { SlackError, type SlackCall } from './method.js';
 import { nextCursor } from './pagination.js';
 
 export async function testAuth({ call, caller: { accountId }, origin }: SlackCall): Promise<object> {

@@ -13,8 +13,7 @@ import { hour } from '../../testkit/domain/bots.js';
 import { setUpEncryption } from '../../testkit/domain/encryption.js';
 import { uploadTo } from '../../testkit/domain/files.js';
 import { groupOf } from '../../testkit/domain/group-requests.js';
-import { atEachCommit, startRaces } from '../../testkit/domain/races.js';
-import type { Races } from '../../testkit/domain/races.js';
+import { atEachCommit, startRaces, type Races } from '../../testkit/domain/races.js';
 import { login, password, say } from '../../testkit/domain/test-chat.js';
 import { appCode } from '../../testkit/external/authenticator-app.js';
 

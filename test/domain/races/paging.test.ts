@@ -6,8 +6,7 @@ import { contactTables } from '../../../src/features/paging/contact-methods/tabl
 import { drillTables } from '../../../src/features/paging/drills/tables.js';
 import { monitorTables } from '../../../src/features/paging/monitors/tables.js';
 import { NoticeOutcomes } from '../../../src/features/paging/notices/notice-outcomes.js';
-import { noticeTables } from '../../../src/features/paging/notices/tables.js';
-import type { NoticeRecord } from '../../../src/features/paging/notices/tables.js';
+import { noticeTables, type NoticeRecord } from '../../../src/features/paging/notices/tables.js';
 import { provideSender } from '../../../src/features/paging/system-alerts/provide-sender.js';
 import { actorOf, joinAs, operator, reasonOf } from '../../testkit/domain/admin.js';
 import { hour } from '../../testkit/domain/bots.js';

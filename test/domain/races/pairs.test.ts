@@ -8,8 +8,7 @@ import { keyProof, setUpEncryption } from '../../testkit/domain/encryption.js';
 import { inChunks } from '../../testkit/domain/files.js';
 import { incidentCalls } from '../../testkit/domain/incidents.js';
 import { person } from '../../testkit/domain/invitations.js';
-import { atEachCommit } from '../../testkit/domain/races.js';
-import type { Races } from '../../testkit/domain/races.js';
+import { atEachCommit, type Races } from '../../testkit/domain/races.js';
 import { login, password } from '../../testkit/domain/test-chat.js';
 
 type Request = (node: Chat) => Promise<unknown>;

@@ -1,16 +1,19 @@
 // The texts of the web app by their catalog keys, so that no test depends on their wording.
 import { readFileSync } from 'node:fs';
-import { TYPE, parse } from '@formatjs/icu-messageformat-parser';
-import type { MessageFormatElement, PluralElement, SelectElement } from '@formatjs/icu-messageformat-parser';
+import {
+  TYPE,
+  parse,
+  type MessageFormatElement,
+  type PluralElement,
+  type SelectElement,
+} from '@formatjs/icu-messageformat-parser';
 import type { MessageArguments } from '../../../locales/arguments.js';
 import client from '../../../locales/client/en.json' with { type: 'json' };
 import page from '../../../locales/page/en.json' with { type: 'json' };
 import push from '../../../locales/push/en.json' with { type: 'json' };
 import server from '../../../locales/server/en.json' with { type: 'json' };
-import type { FeatureReason, Reason } from '../../../src/chat/errors/chat-error.js';
-import { ChatError } from '../../../src/chat/errors/chat-error.js';
-import { Translator } from '../../../src/model/i18n/translator.js';
-import type { Catalogue, Translate } from '../../../src/model/i18n/translator.js';
+import { ChatError, type FeatureReason, type Reason } from '../../../src/chat/errors/chat-error.js';
+import { Translator, type Catalogue, type Translate } from '../../../src/model/i18n/translator.js';
 
 const english = { ...client, ...page, ...push, ...server };
 

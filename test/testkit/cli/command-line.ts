@@ -1,11 +1,9 @@
-import { spawn } from 'node:child_process';
-import type { ChildProcess } from 'node:child_process';
+import { spawn, type ChildProcess } from 'node:child_process';
 import { onTestFinished } from 'vitest';
 import { eventually } from '../../../harness/deadline.js';
 import { outputEnded } from '../output-ended.js';
 import { program } from '../server/server-process.js';
-import { runHere } from './command-here.js';
-import type { Outcome } from './command-here.js';
+import { runHere, type Outcome } from './command-here.js';
 
 /** One person's shell: the real program with a state folder of its own. */
 export class CommandLine {

@@ -3,8 +3,7 @@ import type { ChatClient } from '../../../src/client/chat-client.js';
 import type { Message, SavedSession } from '../../../src/client/types.js';
 import { clientOf, password } from '../client/chat-user.js';
 import { temporaryFolder } from '../temporary-folder.js';
-import { TerminalScreen } from './terminal-screen.js';
-import type { TerminalOptions } from './terminal-screen.js';
+import { TerminalScreen, type TerminalOptions } from './terminal-screen.js';
 
 let messages = 0;
 

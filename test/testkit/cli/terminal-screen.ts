@@ -1,8 +1,6 @@
-import { spawn, spawnSync } from 'node:child_process';
-import type { ChildProcess } from 'node:child_process';
+import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { readlinkSync } from 'node:fs';
-import xterm from '@xterm/headless';
-import type { IBufferCell, Terminal } from '@xterm/headless';
+import xterm, { type IBufferCell, type Terminal } from '@xterm/headless';
 import { onTestFinished } from 'vitest';
 import { eventually } from '../../../harness/deadline.js';
 import { processTree } from '../../../harness/process-tree.js';

@@ -1,7 +1,6 @@
 import type { ChatClient } from '../../../src/client/chat-client.js';
 import { BotClient } from '../../../src/client/rpc/bot-client.js';
-import { InteractionClient } from '../../../src/client/rpc/interaction-client.js';
-import type { Button } from '../../../src/client/rpc/interaction-client.js';
+import { InteractionClient, type Button } from '../../../src/client/rpc/interaction-client.js';
 
 /** A bot with the command /deploy, which has asked "Ship?" in the new group Ops. */
 export async function buttonBot(

@@ -4,8 +4,7 @@ import { GrpcTransports } from '../../../src/client-node/grpc-transports.js';
 import { ChatClient } from '../../../src/client/chat-client.js';
 import { ChatSession } from '../../../src/client/chat-session.js';
 import type { StreamState } from '../../../src/client/event-stream.js';
-import { MemoryOutboxStorage } from '../../../src/client/outbox/outbox-storage.js';
-import type { OutboxStorage } from '../../../src/client/outbox/outbox-storage.js';
+import { MemoryOutboxStorage, type OutboxStorage } from '../../../src/client/outbox/outbox-storage.js';
 import type { ChatEvent, ConversationKind, SavedSession } from '../../../src/client/types.js';
 
 export const password = 'correct horse';

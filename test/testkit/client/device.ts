@@ -1,5 +1,4 @@
-import { parseCache } from '../../../src/client/cache/cached-chat.js';
-import type { CacheStore } from '../../../src/client/cache/cached-chat.js';
+import { parseCache, type CacheStore } from '../../../src/client/cache/cached-chat.js';
 
 /** A device with one tab. */
 export class Device implements CacheStore {

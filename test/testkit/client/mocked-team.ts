@@ -1,12 +1,11 @@
 // The mock stands between Ann's devices and a real server. It records her requests, and changes the responses.
-import { Code } from '@connectrpc/connect';
-import type { Transport } from '@connectrpc/connect';
+import { Code, type Transport } from '@connectrpc/connect';
 import { onTestFinished } from 'vitest';
-import { EncryptionService } from '../../../src/api/holdfast/v1/encryption_pb.js';
-import type {
-  GetRosterResponse,
-  PersonKeys,
-  SendToInboxesRequest,
+import {
+  EncryptionService,
+  type GetRosterResponse,
+  type PersonKeys,
+  type SendToInboxesRequest,
 } from '../../../src/api/holdfast/v1/encryption_pb.js';
 import { GrpcTransports } from '../../../src/client-node/grpc-transports.js';
 import { ChatClient } from '../../../src/client/chat-client.js';

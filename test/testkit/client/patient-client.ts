@@ -1,6 +1,5 @@
 import { Code, ConnectError } from '@connectrpc/connect';
-import { login, password } from './api-client.js';
-import type { ApiClient } from './api-client.js';
+import { login, password, type ApiClient } from './api-client.js';
 import { untilAvailable } from './until-available.js';
 
 type Call = (...args: unknown[]) => Promise<unknown>;

@@ -29,8 +29,15 @@ import { defaultPolicy } from '../../../src/model/content/urgent.js';
 import { CommandLine } from '../cli/command-line.js';
 import { ChatUser, clientOf } from './chat-user.js';
 import { EncryptingDevice } from './encrypting-device.js';
-import { decodedIn, filesIn, markersIn, markersInIndex, recording, unpacked } from '../data/marker-search.js';
-import type { Markers } from '../data/marker-search.js';
+import {
+  decodedIn,
+  filesIn,
+  markersIn,
+  markersInIndex,
+  recording,
+  unpacked,
+  type Markers,
+} from '../data/marker-search.js';
 import { MailServer } from '../external/mail-server.js';
 import { PushService } from '../external/push-service.js';
 import type { ServerProcess } from '../server/server-process.js';

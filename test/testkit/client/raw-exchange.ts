@@ -1,20 +1,25 @@
 // A client of StreamService.Exchange that shows every frame, and uses only the generated code.
 import { once } from 'node:events';
-import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
-import type { DescMethod, MessageInitShape, MessageShape } from '@bufbuild/protobuf';
-import { Client, Metadata, credentials } from '@grpc/grpc-js';
-import type { StatusObject } from '@grpc/grpc-js';
+import {
+  create,
+  fromBinary,
+  toBinary,
+  type DescMethod,
+  type MessageInitShape,
+  type MessageShape,
+} from '@bufbuild/protobuf';
+import { Client, Metadata, credentials, type StatusObject } from '@grpc/grpc-js';
 import { onTestFinished } from 'vitest';
-import { WebSocket } from 'ws';
-import type { ClientOptions } from 'ws';
+import { WebSocket, type ClientOptions } from 'ws';
 import { ErrorInfoSchema } from '../../../src/api/google/rpc/error_details_pb.js';
 import { StatusSchema } from '../../../src/api/google/rpc/status_pb.js';
 import {
   ExchangeErrorSchema,
   ExchangeRequestSchema,
   ExchangeResponseSchema,
+  type ExchangeError,
+  type ExchangeResponse,
 } from '../../../src/api/holdfast/v1/stream_pb.js';
-import type { ExchangeError, ExchangeResponse } from '../../../src/api/holdfast/v1/stream_pb.js';
 
 export const exchangePath = '/holdfast.v1.StreamService/Exchange';
 export const exchangeTransports = ['grpc', 'websocket'] as const;

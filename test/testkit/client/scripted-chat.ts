@@ -1,14 +1,15 @@
 import { create } from '@bufbuild/protobuf';
-import { SubscribeResponseSchema } from '../../../src/api/holdfast/v1/message_pb.js';
-import type { SubscribeRequest, SubscribeResponse } from '../../../src/api/holdfast/v1/message_pb.js';
+import {
+  SubscribeResponseSchema,
+  type SubscribeRequest,
+  type SubscribeResponse,
+} from '../../../src/api/holdfast/v1/message_pb.js';
 import { ChatClient } from '../../../src/client/chat-client.js';
-import { ChatModel } from '../../../src/client/chat-model.js';
-import type { ChatModelOptions } from '../../../src/client/chat-model.js';
+import { ChatModel, type ChatModelOptions } from '../../../src/client/chat-model.js';
 import { ChatSession } from '../../../src/client/chat-session.js';
 import { MemoryOutboxStorage } from '../../../src/client/outbox/outbox-storage.js';
 import { FakeClock, quiet } from '../time/fake-clock.js';
-import { plainRandom, transports } from './scripted-servers.js';
-import type { ScriptedServer } from './scripted-servers.js';
+import { plainRandom, transports, type ScriptedServer } from './scripted-servers.js';
 
 type Event = SubscribeResponse['event'];
 

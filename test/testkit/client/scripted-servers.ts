@@ -1,5 +1,12 @@
-import { Code, ConnectError, createRouterTransport } from '@connectrpc/connect';
-import type { ConnectRouter, Interceptor, ServiceImpl, Transport } from '@connectrpc/connect';
+import {
+  Code,
+  ConnectError,
+  createRouterTransport,
+  type ConnectRouter,
+  type Interceptor,
+  type ServiceImpl,
+  type Transport,
+} from '@connectrpc/connect';
 import { ErrorInfoSchema, RetryInfoSchema } from '../../../src/api/google/rpc/error_details_pb.js';
 import { AccountService } from '../../../src/api/holdfast/v1/account_pb.js';
 import { ClusterService } from '../../../src/api/holdfast/v1/cluster_pb.js';

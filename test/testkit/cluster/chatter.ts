@@ -1,7 +1,6 @@
 import { expect } from 'vitest';
 import { eventually } from '../../../harness/deadline.js';
-import { join as joinAs, login, refusalText } from '../client/api-client.js';
-import type { ApiClient } from '../client/api-client.js';
+import { join as joinAs, login, refusalText, type ApiClient } from '../client/api-client.js';
 import { repeated } from '../client/repeated.js';
 
 /** ann, who writes to ben without pause until she is stopped. */

@@ -1,6 +1,5 @@
 import { once } from 'node:events';
-import { get } from 'node:http';
-import type { IncomingMessage } from 'node:http';
+import { get, type IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { fetchMetrics } from '../../../harness/metrics.js';
 import type { ClusterNode } from '../../../harness/cluster-node.js';

@@ -2,8 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Code, ConnectError } from '@connectrpc/connect';
 import { expect, onTestFinished } from 'vitest';
 import { eventually } from '../../../harness/deadline.js';
-import { login, password } from '../client/api-client.js';
-import type { ApiClient } from '../client/api-client.js';
+import { login, password, type ApiClient } from '../client/api-client.js';
 import { untilAvailable } from '../client/until-available.js';
 import type { TestNode } from './test-cluster.js';
 

@@ -1,11 +1,11 @@
-import { create } from '@bufbuild/protobuf';
-import type { MessageInitShape } from '@bufbuild/protobuf';
+import { create, type MessageInitShape } from '@bufbuild/protobuf';
 import {
   RangeResponseSchema,
   TxnRequestSchema,
   TxnResponseSchema,
+  type RangeResponse,
+  type TxnResponse,
 } from '../../../src/cluster/etcd-client/api/etcdserverpb/rpc_pb.js';
-import type { RangeResponse, TxnResponse } from '../../../src/cluster/etcd-client/api/etcdserverpb/rpc_pb.js';
 
 type Range = { readonly key?: Uint8Array | undefined; readonly rangeEnd?: Uint8Array | undefined };
 type Entry = { readonly key: Uint8Array; readonly value: Uint8Array; readonly modRevision: bigint };

@@ -10,8 +10,7 @@ import { memberStatus } from '../../../src/cluster/etcd-supervisor/member-status
 import { PeerClient } from '../../../src/cluster/etcd-supervisor/peer-client.js';
 import { openLocalEtcd } from '../../../src/operations/operator/local-etcd.js';
 import { NodeClient } from '../../../src/node/peers/node-client.js';
-import { NodeSecrets } from '../../../src/node/peers/node-secrets.js';
-import type { StoredSecrets } from '../../../src/node/peers/node-secrets.js';
+import { NodeSecrets, type StoredSecrets } from '../../../src/node/peers/node-secrets.js';
 import { AuthorityStore } from '../../../src/node/pki/authority-store.js';
 import { repeated } from '../client/repeated.js';
 import type { ManagedNode } from './managed-cluster.js';

@@ -1,8 +1,7 @@
 import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { eventually } from '../../../harness/deadline.js';
-import { connect } from '../client/api-client.js';
-import type { withToken } from '../client/api-client.js';
+import { connect, type withToken } from '../client/api-client.js';
 import { untilAvailable } from '../client/until-available.js';
 import { readWeb, uploadWeb } from '../client/web-files.js';
 

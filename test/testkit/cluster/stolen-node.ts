@@ -1,6 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { create, toBinary } from '@bufbuild/protobuf';
-import type { DescMethod } from '@bufbuild/protobuf';
+import { create, toBinary, type DescMethod } from '@bufbuild/protobuf';
 import { assert } from 'vitest';
 import { eventually } from '../../../harness/deadline.js';
 import { NodeService, SearchIndexRequestSchema } from '../../../src/api/holdfast/internal/v1/node_pb.js';
@@ -11,8 +10,7 @@ import { readRow } from '../../../src/chat/store-access/read-rows.js';
 import { prefixRange } from '../../../src/cluster/etcd-client/prefix-range.js';
 import { ChunkClient } from '../../../src/node/blobs/chunk-client.js';
 import { ForwardingClient } from '../../../src/node/forwarding/forwarding-client.js';
-import { NodeClient } from '../../../src/node/peers/node-client.js';
-import type { NodeAddress } from '../../../src/node/peers/node-client.js';
+import { NodeClient, type NodeAddress } from '../../../src/node/peers/node-client.js';
 import { storedCluster } from '../../../src/node/survivor/stored-cluster.js';
 import type { Chunk } from '../../../src/storage/blobs/blob-store.js';
 import type { MemberCopy } from '../../../src/storage/etcd-files/member-copy.js';

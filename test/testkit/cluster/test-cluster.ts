@@ -1,19 +1,15 @@
 import { readFileSync } from 'node:fs';
 import type { BedNetwork } from '../../../harness/bed/bed-network.js';
-import { placeOnHosts } from '../../../harness/bed/place-on-hosts.js';
-import type { HostsSetup } from '../../../harness/bed/place-on-hosts.js';
-import { ClusterNode } from '../../../harness/cluster-node.js';
-import type { NodeSetup } from '../../../harness/cluster-node.js';
+import { placeOnHosts, type HostsSetup } from '../../../harness/bed/place-on-hosts.js';
+import { ClusterNode, type NodeSetup } from '../../../harness/cluster-node.js';
 import { Cluster, placeNodes } from '../../../harness/cluster.js';
 import { eventually } from '../../../harness/deadline.js';
 import type { Network } from '../../../harness/network.js';
 import type { PeerNetwork } from '../../../harness/peer-network.js';
 import { NodeHealth, NodeRole } from '../../../src/api/holdfast/v1/cluster_pb.js';
-import { connect } from '../client/api-client.js';
-import type { ApiClient } from '../client/api-client.js';
+import { connect, type ApiClient } from '../client/api-client.js';
 import { untilAvailable } from '../client/until-available.js';
-import { lifetime } from '../lifetime.js';
-import type { Lifetime } from '../lifetime.js';
+import { lifetime, type Lifetime } from '../lifetime.js';
 import { cheapFlags, program } from '../server/server-process.js';
 import { temporaryFolder } from '../temporary-folder.js';
 

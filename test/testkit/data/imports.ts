@@ -5,8 +5,11 @@ import { crc32, deflateRawSync } from 'node:zlib';
 import { expect } from 'vitest';
 import type { Caller, Conversation, Message } from '../../../src/chat/context/types.js';
 import { printReport } from '../../../src/cli/commands/import/import-report.js';
-import { importHistory } from '../../../src/data/importers/import-history.js';
-import type { HistoryImportOptions, ImportReport } from '../../../src/data/importers/import-history.js';
+import {
+  importHistory,
+  type HistoryImportOptions,
+  type ImportReport,
+} from '../../../src/data/importers/import-history.js';
 import { readSource } from '../../../src/data/importers/read-source.js';
 import { sourceKindOf } from '../../../src/data/importers/source/source-kind.js';
 import type { Chat } from '../../../src/features/create-chat.js';

@@ -2,8 +2,7 @@
 import { expect } from 'vitest';
 import type { Message } from '../../../src/chat/context/types.js';
 import type { Chat } from '../../../src/features/create-chat.js';
-import { claim, epoch, mattermostExport, said, seenBy, ts } from './imports.js';
-import type { Files } from './imports.js';
+import { claim, epoch, mattermostExport, said, seenBy, ts, type Files } from './imports.js';
 
 export type Post = {
   readonly edited?: boolean;

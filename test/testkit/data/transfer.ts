@@ -4,11 +4,13 @@ import type { Caller, Conversation } from '../../../src/chat/context/types.js';
 import { raiseSchema } from '../../../src/chat/store-access/schema.js';
 import type { Line } from '../../../src/export-format/export-line.js';
 import { Tally } from '../../../src/export-format/tally.js';
-import { importStore } from '../../../src/data/export/read/import-store.js';
-import type { ImportOptions, ImportOutcome } from '../../../src/data/export/read/import-store.js';
+import {
+  importStore,
+  type ImportOptions,
+  type ImportOutcome,
+} from '../../../src/data/export/read/import-store.js';
 import { checkExport } from '../../../src/data/export/read/read-export.js';
-import { exportStore } from '../../../src/data/export/write/export-store.js';
-import type { ExportOptions } from '../../../src/data/export/write/export-store.js';
+import { exportStore, type ExportOptions } from '../../../src/data/export/write/export-store.js';
 import { writeExport } from '../../../src/data/export/write/write-export.js';
 import type { Chat } from '../../../src/features/create-chat.js';
 import type { Store } from '../../../src/storage/kv/store.js';

@@ -1,5 +1,4 @@
-import { encode } from 'dns-packet';
-import type { OptAnswer, Packet, RecordType } from 'dns-packet';
+import { encode, type OptAnswer, type Packet, type RecordType } from 'dns-packet';
 import type { Zone, ZoneNode, ZoneSource } from '../../../src/node/dns/zone.js';
 
 export function sampleNode(number: number, changes: Partial<ZoneNode> = {}): ZoneNode {

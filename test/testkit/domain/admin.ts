@@ -3,8 +3,7 @@ import type { Actor } from '../../../src/chat/service/staff.js';
 import { raiseSchema } from '../../../src/chat/store-access/schema.js';
 import type { Store } from '../../../src/storage/kv/store.js';
 import { MemoryStore } from '../store/memory-store.js';
-import { login, startChat } from './test-chat.js';
-import type { TestChat } from './test-chat.js';
+import { login, startChat, type TestChat } from './test-chat.js';
 
 /** Somebody who can open the data folder. */
 export const operator: Actor = { kind: 'operator', name: 'root' };

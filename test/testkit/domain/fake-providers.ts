@@ -6,8 +6,7 @@ import type {
   Quota,
   SendResult,
 } from '../../../src/features/paging/contact-methods/paging-providers.js';
-import { contactKinds } from '../../../src/model/content/urgent-timeline.js';
-import type { ContactKind } from '../../../src/model/content/urgent-timeline.js';
+import { contactKinds, type ContactKind } from '../../../src/model/content/urgent-timeline.js';
 
 /** All providers in memory. A send's reference is its position in `sent`. */
 export class FakeProviders implements PagingProviders {

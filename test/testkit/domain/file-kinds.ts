@@ -1,7 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import type { Caller } from '../../../src/chat/context/types.js';
-import { noPictures } from '../../../src/features/messaging/files/pictures.js';
-import type { Pictures } from '../../../src/features/messaging/files/pictures.js';
+import { noPictures, type Pictures } from '../../../src/features/messaging/files/pictures.js';
 import type { StoredKind } from '../../../src/chat/tables/stored-kind.js';
 import { bytesOf, filesOnDisk, inChunks } from './files.js';
 import { startChat } from './test-chat.js';

@@ -1,6 +1,5 @@
 import { pagerDutyEvent } from '../../../src/features/integrations/webhooks/formats/pagerduty-event.js';
-import { noRules } from '../../../src/model/content/integrations.js';
-import type { AlertRule, AlertRules } from '../../../src/model/content/integrations.js';
+import { noRules, type AlertRule, type AlertRules } from '../../../src/model/content/integrations.js';
 import { startBotWorld } from './bots.js';
 
 export function rule(given: Partial<AlertRule>): AlertRule {

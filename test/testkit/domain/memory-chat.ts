@@ -1,7 +1,6 @@
 import { raiseSchema } from '../../../src/chat/store-access/schema.js';
 import { MemoryStore, outOfDate } from '../store/memory-store.js';
-import { startChat } from './test-chat.js';
-import type { TestChat } from './test-chat.js';
+import { startChat, type TestChat } from './test-chat.js';
 
 /** Nodes on one store in memory, with the newest schema and one clock. Each reads what is out of date where that may be. */
 export async function startNodesInMemory(count: number): Promise<readonly TestChat[]> {

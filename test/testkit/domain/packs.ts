@@ -8,8 +8,14 @@ import type { PacksOptions } from '../../../src/chat/packs/packs.js';
 import { decodeSideBlock } from '../../../src/chat/packs/side-block.js';
 import { tables } from '../../../src/chat/tables/tables.js';
 import type { Chat } from '../../../src/features/create-chat.js';
-import { BlobError, hashOf, inBlocks } from '../../../src/storage/blobs/blob-store.js';
-import type { BlobStore, FoundChunk, Chunk } from '../../../src/storage/blobs/blob-store.js';
+import {
+  BlobError,
+  hashOf,
+  inBlocks,
+  type BlobStore,
+  type FoundChunk,
+  type Chunk,
+} from '../../../src/storage/blobs/blob-store.js';
 import type { Store } from '../../../src/storage/kv/store.js';
 import { bytesOf, inChunks } from './files.js';
 import { groupOf } from './group-requests.js';

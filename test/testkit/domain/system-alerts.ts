@@ -6,8 +6,7 @@ import type { Store } from '../../../src/storage/kv/store.js';
 import { MemoryStore } from '../store/memory-store.js';
 import { setSchema } from '../store/set-schema.js';
 import { joinAs } from './admin.js';
-import { allPages, startChat } from './test-chat.js';
-import type { TestClock } from './test-chat.js';
+import { allPages, startChat, type TestClock } from './test-chat.js';
 
 export const minute = 60_000;
 

@@ -2,8 +2,12 @@ import { expect } from 'vitest';
 import type { Caller } from '../../../src/chat/context/types.js';
 import type { SendRequest } from '../../../src/chat/messages/messages.js';
 import { newestSchema } from '../../../src/chat/store-access/schema.js';
-import { defaultPolicy } from '../../../src/model/content/urgent.js';
-import type { EscalationPolicy, UrgentInput, UrgentTarget } from '../../../src/model/content/urgent.js';
+import {
+  defaultPolicy,
+  type EscalationPolicy,
+  type UrgentInput,
+  type UrgentTarget,
+} from '../../../src/model/content/urgent.js';
 import { MemoryStore } from '../store/memory-store.js';
 import { setSchema } from '../store/set-schema.js';
 import { groupOf } from './group-requests.js';

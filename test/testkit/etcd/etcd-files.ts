@@ -1,6 +1,5 @@
 // Small files in the formats of etcd's log and database.
-import { create, toBinary } from '@bufbuild/protobuf';
-import type { DescMessage, MessageInitShape } from '@bufbuild/protobuf';
+import { create, toBinary, type DescMessage, type MessageInitShape } from '@bufbuild/protobuf';
 import {
   InternalRaftRequestSchema,
   MetadataSchema,

@@ -1,7 +1,6 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
-import { connect } from 'node:net';
-import type { AddressInfo } from 'node:net';
+import { connect, type AddressInfo } from 'node:net';
 import { lifetime } from '../lifetime.js';
 
 /** A proxy that needs a password, and leads every tunnel to the wanted port of this machine. It ends as `lifetime` tells. */

@@ -1,12 +1,9 @@
 import { generateKeyPairSync, randomUUID } from 'node:crypto';
 import { once } from 'node:events';
-import { createServer } from 'node:http';
-import type { IncomingMessage, ServerResponse } from 'node:http';
+import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { SignJWT, decodeJwt } from 'jose';
-import type { JWTPayload } from 'jose';
-import { Provider } from 'oidc-provider';
-import type { KoaContextWithOIDC } from 'oidc-provider';
+import { SignJWT, decodeJwt, type JWTPayload } from 'jose';
+import { Provider, type KoaContextWithOIDC } from 'oidc-provider';
 import { lifetime } from '../lifetime.js';
 
 type Person = {

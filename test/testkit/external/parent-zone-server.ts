@@ -1,8 +1,15 @@
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
-import { AUTHORITATIVE_ANSWER, TRUNCATED_RESPONSE, decode, encode, streamEncode } from 'dns-packet';
-import type { Answer, Packet } from 'dns-packet';
+import {
+  AUTHORITATIVE_ANSWER,
+  TRUNCATED_RESPONSE,
+  decode,
+  encode,
+  streamEncode,
+  type Answer,
+  type Packet,
+} from 'dns-packet';
 import { freePorts } from '../../../harness/free-port.js';
 import { lifetime } from '../lifetime.js';
 

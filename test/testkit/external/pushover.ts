@@ -1,6 +1,5 @@
 import { randomBytes, randomUUID } from 'node:crypto';
-import { MockService } from './mock-service.js';
-import type { MockRequest, MockResponse } from './mock-service.js';
+import { MockService, type MockRequest, type MockResponse } from './mock-service.js';
 
 export type PushoverMessage = {
   readonly fields: Readonly<Record<string, string | undefined>>;

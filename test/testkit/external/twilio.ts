@@ -1,6 +1,5 @@
 import { createHmac, randomBytes } from 'node:crypto';
-import { MockService } from './mock-service.js';
-import type { CallbackResult, MockRequest, MockResponse } from './mock-service.js';
+import { MockService, type CallbackResult, type MockRequest, type MockResponse } from './mock-service.js';
 
 type Form = Record<string, string>;
 

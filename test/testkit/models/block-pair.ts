@@ -4,10 +4,8 @@ import type { Caller, Message } from '../../../src/chat/context/types.js';
 import { ChatError } from '../../../src/chat/errors/chat-error.js';
 import type { Chat } from '../../../src/features/create-chat.js';
 import { groupOf, write } from '../domain/group-requests.js';
-import { allPages, say } from '../domain/test-chat.js';
-import type { TestChat } from '../domain/test-chat.js';
-import { BlockModel } from './block-model.js';
-import type { Shown, Talk } from './block-model.js';
+import { allPages, say, type TestChat } from '../domain/test-chat.js';
+import { BlockModel, type Shown, type Talk } from './block-model.js';
 import { StreamLog } from './stream-log.js';
 
 const names = ['ann', 'ben', 'cat'] as const;

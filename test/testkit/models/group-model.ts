@@ -1,5 +1,4 @@
-import type { GroupSettings } from '../../../src/chat/context/types.js';
-import type { GroupEvent, MemberRole } from '../../../src/chat/context/types.js';
+import type { GroupSettings, GroupEvent, MemberRole } from '../../../src/chat/context/types.js';
 import { ChatError } from '../../../src/chat/errors/chat-error.js';
 import { adminReasons } from '../../../src/features/workspace/admin/reasons.js';
 

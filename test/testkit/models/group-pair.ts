@@ -5,8 +5,7 @@ import type { Chat } from '../../../src/features/create-chat.js';
 import { groupOf, membersOf } from '../domain/group-requests.js';
 import { allPages, login, password, say } from '../domain/test-chat.js';
 import type { GroupStep } from './group-actions.js';
-import { GroupModel } from './group-model.js';
-import type { Group, Person, Shown } from './group-model.js';
+import { GroupModel, type Group, type Person, type Shown } from './group-model.js';
 import { StreamLog } from './stream-log.js';
 
 const both = ['direct', 'group'] as const;

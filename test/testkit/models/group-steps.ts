@@ -1,8 +1,7 @@
 import fc from 'fast-check';
 import type { Caller } from '../../../src/chat/context/types.js';
 import { ChatError } from '../../../src/chat/errors/chat-error.js';
-import { login, password } from '../domain/test-chat.js';
-import type { TestChat } from '../domain/test-chat.js';
+import { login, password, type TestChat } from '../domain/test-chat.js';
 
 export const people = ['ann', 'ben', 'cat', 'dan', 'eve'] as const;
 const name = fc.constantFrom(...people);

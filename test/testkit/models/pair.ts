@@ -2,10 +2,8 @@ import fc from 'fast-check';
 import { expect } from 'vitest';
 import type { Caller, Message } from '../../../src/chat/context/types.js';
 import { ChatError } from '../../../src/chat/errors/chat-error.js';
-import { allPages, login, password } from '../domain/test-chat.js';
-import type { TestChat } from '../domain/test-chat.js';
-import { Model } from './model.js';
-import type { Person, Shown, Talk } from './model.js';
+import { allPages, login, password, type TestChat } from '../domain/test-chat.js';
+import { Model, type Person, type Shown, type Talk } from './model.js';
 
 /** Few, so that names and ids meet again. */
 const name = fc.constantFrom('ann', 'ann', 'ben', 'ben', 'cat');

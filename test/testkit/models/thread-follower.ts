@@ -1,6 +1,5 @@
 import type { Event } from '../../../src/chat/context/types.js';
-import { threadCountsOf } from '../../../src/model/threads.js';
-import type { Thread } from '../../../src/model/threads.js';
+import { threadCountsOf, type Thread } from '../../../src/model/threads.js';
 import type { ThreadNews } from '../../../src/model/types.js';
 import { say } from '../domain/test-chat.js';
 import type { ThreadCalls } from '../domain/thread-calls.js';

@@ -1,7 +1,6 @@
 import { EventEmitter } from 'node:events';
 import type { ExecuteForwarded } from '../../../src/chat/writer/forwarding/remote-writer.js';
-import { ForwardingClient } from '../../../src/node/forwarding/forwarding-client.js';
-import type { CommitStream } from '../../../src/node/forwarding/forwarding-client.js';
+import { ForwardingClient, type CommitStream } from '../../../src/node/forwarding/forwarding-client.js';
 import { ForwardingHandler } from '../../../src/node/forwarding/forwarding-handler.js';
 import type { ForwardingTarget } from '../../../src/node/forwarding/forwarding-target.js';
 

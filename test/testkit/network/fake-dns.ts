@@ -1,5 +1,4 @@
-import { AddressBook } from '../../../src/cluster/names/address-book.js';
-import type { NamesLogger } from '../../../src/cluster/names/address-book.js';
+import { AddressBook, type NamesLogger } from '../../../src/cluster/names/address-book.js';
 import { temporaryFolder } from '../temporary-folder.js';
 
 /** A resolver and a folder for address books. */

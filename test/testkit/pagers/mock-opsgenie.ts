@@ -1,10 +1,17 @@
 // The read requests of https://github.com/opsgenie/opsgenie-oas that an import sends.
 import type { IncomingHttpHeaders } from 'node:http';
 import type { MockResponse } from '../external/mock-service.js';
-import { MockPager } from './mock-pager.js';
-import type { PagerRequest } from './mock-pager.js';
-import { isWithin, isoText, localAt, minuteOfWeek, sampledShifts, turnTaker } from './sampled-shifts.js';
-import type { Local, Sampled } from './sampled-shifts.js';
+import { MockPager, type PagerRequest } from './mock-pager.js';
+import {
+  isWithin,
+  isoText,
+  localAt,
+  minuteOfWeek,
+  sampledShifts,
+  turnTaker,
+  type Local,
+  type Sampled,
+} from './sampled-shifts.js';
 
 type Named = { id: string; name: string };
 export type Recipient = { type: string; id?: string; name?: string; username?: string };

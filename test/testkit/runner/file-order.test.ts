@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { inTurn } from './file-order.js';
-import type { TimedFile } from './file-order.js';
+import { inTurn, type TimedFile } from './file-order.js';
 
 /** Runs files as vitest does: whoever is free takes the next. */
 function run(files: readonly TimedFile[], workers: number) {

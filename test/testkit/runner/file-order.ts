@@ -1,6 +1,5 @@
 import { relative } from 'node:path';
-import { BaseSequencer } from 'vitest/node';
-import type { TestSpecification } from 'vitest/node';
+import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /** Seconds that files usually take on two cores: the first pattern that matches. */
 const usual: readonly (readonly [RegExp, number])[] = [

@@ -1,8 +1,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { CertificateFolder } from '../../../src/cluster/certs/certificate-folder.js';
-import { makeNodeCertificate } from '../../../src/cluster/certs/certificate-maker.js';
-import type { Lifetime } from '../../../src/cluster/certs/certificate-maker.js';
+import { makeNodeCertificate, type Lifetime } from '../../../src/cluster/certs/certificate-maker.js';
 import { temporaryFolder } from '../temporary-folder.js';
 
 /** Paths of files in PEM, as in a configuration. */

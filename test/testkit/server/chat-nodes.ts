@@ -10,8 +10,7 @@ import { RequestLimits } from '../../../src/rpc/limits/request-limits.js';
 import { routes } from '../../../src/server/routes.js';
 import { RequestLog } from '../../../src/rpc/request-log.js';
 import { requireValidUtf8 } from '../../../src/rpc/strict-utf8.js';
-import { startChat } from '../domain/test-chat.js';
-import type { TestChat } from '../domain/test-chat.js';
+import { startChat, type TestChat } from '../domain/test-chat.js';
 
 const refuse = () => Promise.reject(new Error('these servers are no cluster'));
 const noCluster = {

@@ -1,6 +1,5 @@
 import { once } from 'node:events';
-import { isIP } from 'node:net';
-import type { AddressInfo, Server } from 'node:net';
+import { isIP, type AddressInfo, type Server } from 'node:net';
 import { create } from '@bufbuild/protobuf';
 import { pino } from 'pino';
 import { expect, onTestFinished } from 'vitest';
@@ -10,10 +9,9 @@ import {
   NodeHealth,
   NodeRole,
   NodeSchema,
+  type GetStatusResponse,
 } from '../../../src/api/holdfast/v1/cluster_pb.js';
-import type { GetStatusResponse } from '../../../src/api/holdfast/v1/cluster_pb.js';
-import { readConfig } from '../../../src/config/config.js';
-import type { Config } from '../../../src/config/config.js';
+import { readConfig, type Config } from '../../../src/config/config.js';
 import { Conditions, decodeCondition } from '../../../src/node/conditions/conditions.js';
 import { nodeConditions } from '../../../src/node/conditions/node-conditions.js';
 import { clusterConditions } from '../../../src/node/status/cluster-conditions.js';
@@ -21,8 +19,7 @@ import type { CheckContext } from '../../../src/operations/doctor/check-context.
 import { withConditions } from '../../../src/operations/doctor/condition-findings.js';
 import type { Finding } from '../../../src/operations/doctor/finding.js';
 import { Unavailable } from '../../../src/operations/doctor/probes/attempt.js';
-import { Network } from '../../../src/operations/doctor/probes/network.js';
-import type { Endpoint, Handshake } from '../../../src/operations/doctor/probes/network.js';
+import { Network, type Endpoint, type Handshake } from '../../../src/operations/doctor/probes/network.js';
 import type { RaftResponse } from '../../../src/operations/doctor/probes/raft-ports.js';
 import type { StoredFacts } from '../../../src/operations/doctor/probes/stored-facts.js';
 import { temporaryFolder } from '../temporary-folder.js';

@@ -5,8 +5,7 @@ import type {
 } from '../../../src/features/paging/contact-methods/paging-providers.js';
 import type { Chat } from '../../../src/features/create-chat.js';
 import { ConfigFile } from '../../../src/config/config-file.js';
-import { parseConfig } from '../../../src/config/config.js';
-import type { Config } from '../../../src/config/config.js';
+import { parseConfig, type Config } from '../../../src/config/config.js';
 import { openPorts } from './chat-ports.js';
 
 export const goodToken = 'good.token_1';

@@ -1,7 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { freePorts } from '../../../harness/free-port.js';
-import { Server } from '../../../harness/server.js';
-import type { ServerSetup } from '../../../harness/server.js';
+import { Server, type ServerSetup } from '../../../harness/server.js';
 import { lifetime } from '../lifetime.js';
 import { engineFlags } from '../runner/engine-flags.js';
 

@@ -2,8 +2,7 @@ import { isGroupId } from '../../../src/chat/context/ids.js';
 import { foldUsername } from '../../../src/chat/people/username.js';
 import { partitions } from '../../../src/chat/tables/partitions.js';
 import { tables } from '../../../src/chat/tables/tables.js';
-import { decodeKey } from '../../../src/storage/kv/key-codec.js';
-import type { KeyPart } from '../../../src/storage/kv/key-codec.js';
+import { decodeKey, type KeyPart } from '../../../src/storage/kv/key-codec.js';
 import type { KeyRange, Store } from '../../../src/storage/kv/store.js';
 import { auditGroups } from './group-audit.js';
 

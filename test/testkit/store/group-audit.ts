@@ -1,12 +1,10 @@
-import { readMessages } from '../../../src/chat/message-log/message-log.js';
-import type { StoredMessage } from '../../../src/chat/message-log/message-log.js';
+import { readMessages, type StoredMessage } from '../../../src/chat/message-log/message-log.js';
 import type { GroupHeadRecord, GroupRecord, MemberRecord } from '../../../src/chat/tables/group-tables.js';
 import { isImported } from '../../../src/chat/tables/imported-id.js';
 import { partitions } from '../../../src/chat/tables/partitions.js';
 import { tables } from '../../../src/chat/tables/tables.js';
 import { blockOf, firstOf, senderAt, senderBlock } from '../../../src/chat/tables/sender-blocks.js';
-import { decodeKey, keyAfter } from '../../../src/storage/kv/key-codec.js';
-import type { KeyPart } from '../../../src/storage/kv/key-codec.js';
+import { decodeKey, keyAfter, type KeyPart } from '../../../src/storage/kv/key-codec.js';
 import type { KeyRange, Store } from '../../../src/storage/kv/store.js';
 
 type Row = { readonly parts: readonly KeyPart[]; readonly value: Uint8Array };

@@ -12,8 +12,7 @@ import type {
   Store,
 } from '../../../src/storage/kv/store.js';
 import { validateCommit, validateRange, validateRead } from '../../../src/storage/kv/validate.js';
-import { decideBatch, revisionOf, withRevision } from '../../../src/storage/lmdb/batch.js';
-import type { StoredView } from '../../../src/storage/lmdb/batch.js';
+import { decideBatch, revisionOf, withRevision, type StoredView } from '../../../src/storage/lmdb/batch.js';
 import { storeOver } from './store-over.js';
 
 /** What a store in memory holds; it outlives the store. */

@@ -1,7 +1,6 @@
 import { useEffect, useState, useSyncExternalStore } from 'react';
-import { LiveActivity } from '../../../src/client/activity/live-activity.js';
-import type { ActivitySnapshot } from '../../../src/client/activity/live-activity.js';
-import { ActivityClient } from '../../../src/client/rpc/activity-client.js';
+import { LiveActivity, type ActivitySnapshot } from '../../../src/client/activity/live-activity.js';
+import { ActivityClient, type ActivityItem } from '../../../src/client/rpc/activity-client.js';
 import { useTrouble } from '../connection/connection-line.js';
 import { t } from '../i18n/translate.js';
 import { useConversations } from '../model/conversations/use-conversations.js';
@@ -12,7 +11,6 @@ import { readingProblem } from '../ui/feedback/error-text.js';
 import { Notice } from '../ui/feedback/notice.js';
 import { PaneLoading } from '../ui/layout/pane-loading.js';
 import { ActivityRow } from './activity-row.js';
-import type { ActivityItem } from '../../../src/client/rpc/activity-client.js';
 import {
   ListFilters,
   ListFooter,

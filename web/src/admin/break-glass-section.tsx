@@ -1,8 +1,10 @@
-import { useEffect, useState } from 'react';
-import type { SubmitEvent } from 'react';
+import { useEffect, useState, type SubmitEvent } from 'react';
 import { typedUsername } from '../../../src/client/input/typed-username.js';
-import { BreakGlassClient, readinessOf } from '../../../src/client/rpc/break-glass-client.js';
-import type { BreakGlassList } from '../../../src/client/rpc/break-glass-client.js';
+import {
+  BreakGlassClient,
+  readinessOf,
+  type BreakGlassList,
+} from '../../../src/client/rpc/break-glass-client.js';
 import { t } from '../i18n/translate.js';
 import { PersonField } from '../people/person-field.js';
 import { useServiceRole } from '../session/service-role.js';

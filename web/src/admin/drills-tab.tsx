@@ -1,7 +1,13 @@
 import { useEffect, useState } from 'react';
 import { namesText } from '../../../src/client/display-text/people-text.js';
-import { DrillClient, secondsToAnswer } from '../../../src/client/rpc/drill-client.js';
-import type { Drill, DrillDelivery, DrillList, DrillResult } from '../../../src/client/rpc/drill-client.js';
+import {
+  DrillClient,
+  secondsToAnswer,
+  type Drill,
+  type DrillDelivery,
+  type DrillList,
+  type DrillResult,
+} from '../../../src/client/rpc/drill-client.js';
 import { timeOfField } from '../../../src/platform/time/device-clock.js';
 import { t } from '../i18n/translate.js';
 import { deliveryText } from '../model/messages/delivery-text.js';

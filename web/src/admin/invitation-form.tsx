@@ -9,8 +9,7 @@ import { RadioGroup } from '../ui/controls/radio-group.js';
 import { Notice } from '../ui/feedback/notice.js';
 import { useAction } from '../ui/feedback/use-action.js';
 import styles from './fields.module.css';
-import { GroupChoice } from './group-choice.js';
-import type { ChosenGroup } from './group-choice.js';
+import { GroupChoice, type ChosenGroup } from './group-choice.js';
 import { LocalLinkWarning } from './invitations/local-link-warning.js';
 import { useAdmin } from './use-admin.js';
 

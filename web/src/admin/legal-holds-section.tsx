@@ -1,5 +1,4 @@
-import { useState } from 'react';
-import type { SubmitEvent } from 'react';
+import { useState, type SubmitEvent } from 'react';
 import { findManaged } from '../../../src/client/lookup/find-managed.js';
 import type { LegalHold } from '../../../src/client/types.js';
 import { t } from '../i18n/translate.js';

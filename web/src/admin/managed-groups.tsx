@@ -1,5 +1,4 @@
-import { useMemo, useState } from 'react';
-import type { ReactNode } from 'react';
+import { useMemo, useState, type ReactNode } from 'react';
 import { durationText } from '../../../src/client/display-text/retention-text.js';
 import type { ManagedGroup } from '../../../src/client/types.js';
 import { t } from '../i18n/translate.js';

@@ -6,8 +6,7 @@ import { FormDialog } from '../ui/layout/form-dialog.js';
 import { TextField } from '../ui/controls/text-field.js';
 import { forNames } from '../ui/input/typing.js';
 import { useAction } from '../ui/feedback/use-action.js';
-import { LinkDialog } from './link-dialog.js';
-import type { ShownLink } from './link-dialog.js';
+import { LinkDialog, type ShownLink } from './link-dialog.js';
 import { useAdmin } from './use-admin.js';
 
 type NewAccountDialogProps = { readonly isOwner: boolean; readonly onClose: () => void };

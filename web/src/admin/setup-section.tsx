@@ -9,8 +9,7 @@ import { useAction } from '../ui/feedback/use-action.js';
 import { useLoaded } from '../ui/feedback/use-loaded.js';
 import { Section } from '../ui/layout/section.js';
 import styles from './fields.module.css';
-import { GroupChoice } from './group-choice.js';
-import type { ChosenGroup } from './group-choice.js';
+import { GroupChoice, type ChosenGroup } from './group-choice.js';
 import { useAdmin } from './use-admin.js';
 import { WorkspaceNameField } from './workspace-name-field.js';
 

@@ -1,7 +1,6 @@
 import { useEffect, useState } from 'react';
 import { draftName } from '../session/drafts/draft-name.js';
-import { useForwardTargets } from '../conversation/message-actions/forward-dialog.js';
-import type { ForwardTarget } from '../conversation/message-actions/forward-dialog.js';
+import { useForwardTargets, type ForwardTarget } from '../conversation/message-actions/forward-dialog.js';
 import { chosenFiles } from '../files/upload/chosen-files-store.js';
 import { useChat, useSession } from '../session/session-context.js';
 import { Avatar } from '../people/avatar.js';
@@ -12,8 +11,7 @@ import { TextField } from '../ui/controls/text-field.js';
 import { forNames } from '../ui/input/typing.js';
 import { t } from '../i18n/translate.js';
 import { isShown, routeOf } from '../model/conversations/routes.js';
-import { forgetShared, readShared } from '../browser/shared-content.js';
-import type { SharedContent } from '../browser/shared-content.js';
+import { forgetShared, readShared, type SharedContent } from '../browser/shared-content.js';
 import styles from './share-page.module.css';
 
 /** Asks for which conversation something from another app is, and puts it into the field for writing there. */

@@ -1,7 +1,6 @@
 import { useEffect } from 'react';
 import { go } from '../navigation/route.js';
-import { useHotkeys } from '../ui/input/use-hotkeys.js';
-import type { Hotkeys } from '../ui/input/use-hotkeys.js';
+import { useHotkeys, type Hotkeys } from '../ui/input/use-hotkeys.js';
 
 /** A part of the page, and the element in it that takes the focus. */
 type Area = { readonly box: Element; readonly entry: HTMLElement };

@@ -1,6 +1,11 @@
 import { useState } from 'react';
-import { hookEvents } from '../../../src/client/rpc/bot-client.js';
-import type { BotClient, BotReach, BotScope, HookEvent } from '../../../src/client/rpc/bot-client.js';
+import {
+  hookEvents,
+  type BotClient,
+  type BotReach,
+  type BotScope,
+  type HookEvent,
+} from '../../../src/client/rpc/bot-client.js';
 import check from '../ui/styles/check.module.css';
 import { FormDialog } from '../ui/layout/form-dialog.js';
 import { TextField } from '../ui/controls/text-field.js';
@@ -9,8 +14,7 @@ import { useAction } from '../ui/feedback/use-action.js';
 import { t } from '../i18n/translate.js';
 import { ReachChoice } from './reach-choice.js';
 import { ScopeChoice } from './scope-choice.js';
-import { secretOf } from './secret-dialog.js';
-import type { Secret } from './secret-dialog.js';
+import { secretOf, type Secret } from './secret-dialog.js';
 import { UrgentChoice } from './urgent-choice.js';
 
 export const additions = ['token', 'events', 'command'] as const;

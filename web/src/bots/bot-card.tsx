@@ -8,8 +8,7 @@ import { IconButton } from '../ui/controls/icon-button.js';
 import { PlusIcon, TrashIcon } from '../ui/icons/icons.js';
 import { shortDate } from '../ui/time/times.js';
 import { t } from '../i18n/translate.js';
-import { additions } from './addition-dialog.js';
-import type { Addition } from './addition-dialog.js';
+import { additions, type Addition } from './addition-dialog.js';
 import styles from './bots.module.css';
 import type { Ending } from './revoke-dialog.js';
 

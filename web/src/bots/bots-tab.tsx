@@ -1,7 +1,6 @@
 import { useEffect, useState } from 'react';
-import type { BotMaker, ManagedBot } from '../../../src/client/rpc/bot-admin-client.js';
 import rows from '../ui/styles/settings-row.module.css';
-import { BotAdminClient } from '../../../src/client/rpc/bot-admin-client.js';
+import { BotAdminClient, type BotMaker, type ManagedBot } from '../../../src/client/rpc/bot-admin-client.js';
 import { t } from '../i18n/translate.js';
 import { useSession } from '../session/session-context.js';
 import { Button } from '../ui/controls/button.js';

@@ -1,8 +1,13 @@
 import { useCallback, useEffect, useMemo, useState } from 'react';
-import { BotClient, maxBotName, unmarked } from '../../../src/client/rpc/bot-client.js';
-import type { Bot, BotReach, BotScope } from '../../../src/client/rpc/bot-client.js';
-import type { SlashCommand } from '../../../src/client/rpc/interaction-client.js';
-import { InteractionClient } from '../../../src/client/rpc/interaction-client.js';
+import {
+  BotClient,
+  maxBotName,
+  unmarked,
+  type Bot,
+  type BotReach,
+  type BotScope,
+} from '../../../src/client/rpc/bot-client.js';
+import { InteractionClient, type SlashCommand } from '../../../src/client/rpc/interaction-client.js';
 import type { Group } from '../../../src/client/types.js';
 import details from '../ui/styles/details.module.css';
 import { useSession } from '../session/session-context.js';
@@ -14,18 +19,15 @@ import { useAction } from '../ui/feedback/use-action.js';
 import { t } from '../i18n/translate.js';
 import { ChannelMaintenance } from '../maintenance/channel-maintenance.js';
 import { formatRoute } from '../navigation/route.js';
-import { AdditionDialog } from './addition-dialog.js';
-import type { Addition } from './addition-dialog.js';
+import { AdditionDialog, type Addition } from './addition-dialog.js';
 import { AvailableBots } from './available-bots.js';
 import { BotCard } from './bot-card.js';
 import { BotProfileDialog } from './bot-profile-dialog.js';
 import styles from './bots.module.css';
 import { ReachChoice } from './reach-choice.js';
-import { RevokeDialog } from './revoke-dialog.js';
-import type { Ending } from './revoke-dialog.js';
+import { RevokeDialog, type Ending } from './revoke-dialog.js';
 import { ScopeChoice } from './scope-choice.js';
-import { SecretDialog, secretOf } from './secret-dialog.js';
-import type { Secret } from './secret-dialog.js';
+import { SecretDialog, secretOf, type Secret } from './secret-dialog.js';
 import { UrgentChoice } from './urgent-choice.js';
 import { BotIcon } from '../ui/icons/icons.js';
 import { EmptyState } from '../ui/layout/empty-state.js';

@@ -1,5 +1,4 @@
-import { botScopes } from '../../../src/client/rpc/bot-client.js';
-import type { BotScope } from '../../../src/client/rpc/bot-client.js';
+import { botScopes, type BotScope } from '../../../src/client/rpc/bot-client.js';
 import { RadioGroup } from '../ui/controls/radio-group.js';
 import { t } from '../i18n/translate.js';
 

@@ -6,12 +6,10 @@ import { classes } from '../ui/styles/classes.js';
 import { t } from '../i18n/translate.js';
 import { Button } from '../ui/controls/button.js';
 import { CameraIcon, PhoneIcon } from '../ui/icons/icons.js';
-import { callDetail, callText, callTitle, isMissed } from '../model/messages/call-text.js';
-import type { SeenCall } from '../model/messages/call-text.js';
+import { callDetail, callText, callTitle, isMissed, type SeenCall } from '../model/messages/call-text.js';
 import { CallPeople } from './call-people.js';
 import styles from './call-row.module.css';
-import { useLiveCall } from './live-calls.js';
-import type { LiveCall } from './live-calls.js';
+import { useLiveCall, type LiveCall } from './live-calls.js';
 import { useCallManager } from './use-call-manager.js';
 
 type CallRowProps = SeenCall & {

@@ -1,8 +1,7 @@
 import { useSyncExternalStore } from 'react';
 import type { OpenSession } from '../session/app.js';
 import { useSession } from '../session/session-context.js';
-import { CallManager } from './call-manager.js';
-import type { CallManagerView } from './call-manager.js';
+import { CallManager, type CallManagerView } from './call-manager.js';
 
 /** Kept here instead of in the session, so that the first page has nothing of calls. */
 const phones = new WeakMap<OpenSession['model'], CallManager>();

@@ -1,5 +1,4 @@
-import { useEffect, useLayoutEffect, useState, useSyncExternalStore } from 'react';
-import type { RefObject } from 'react';
+import { useEffect, useLayoutEffect, useState, useSyncExternalStore, type RefObject } from 'react';
 import { isInConversation } from '../../../src/client/rules/group-changes.js';
 import { coverMessages } from '../model/messages/covered-messages.js';
 import { useSession } from '../session/session-context.js';

@@ -1,7 +1,6 @@
 import type { ClusterNode, ClusterStatus } from '../../../src/client/types.js';
 import { classes } from '../ui/styles/classes.js';
-import { severityOf, summaryOf } from './cluster-summary.js';
-import type { Severity } from './cluster-summary.js';
+import { severityOf, summaryOf, type Severity } from './cluster-summary.js';
 import { t } from '../i18n/translate.js';
 import styles from './cluster-diagram.module.css';
 

@@ -6,8 +6,7 @@ import { announce } from '../ui/feedback/announcer.js';
 import { readingProblem } from '../ui/feedback/error-text.js';
 import { t } from '../i18n/translate.js';
 import { changesBetween } from './cluster-summary.js';
-import { addLook, lookAt } from './time-series.js';
-import type { Look } from './time-series.js';
+import { addLook, lookAt, type Look } from './time-series.js';
 
 export type ClusterEvent = { readonly key: number; readonly time: Time; readonly text: string };
 

@@ -3,8 +3,7 @@ import type { ClientError } from '../../../src/client/client-error.js';
 import type { ClusterStatus } from '../../../src/client/types.js';
 import { Standing, runsService } from '../session/service-role.js';
 import { useChat, useSession } from '../session/session-context.js';
-import { useLiveList } from '../session/use-live-list.js';
-import type { ListSource } from '../session/use-live-list.js';
+import { useLiveList, type ListSource } from '../session/use-live-list.js';
 import { usePolling } from '../session/use-polling.js';
 
 export type Health = {

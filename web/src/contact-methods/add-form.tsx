@@ -1,7 +1,5 @@
-import { useState } from 'react';
-import type { SubmitEvent } from 'react';
-import { contactAddress } from '../../../src/client/rpc/contact-client.js';
-import type { ContactKind, Contacts } from '../../../src/client/rpc/contact-client.js';
+import { useState, type SubmitEvent } from 'react';
+import { contactAddress, type ContactKind, type Contacts } from '../../../src/client/rpc/contact-client.js';
 import { language } from '../i18n/language.js';
 import { t } from '../i18n/translate.js';
 import { Button } from '../ui/controls/button.js';

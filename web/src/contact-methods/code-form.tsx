@@ -1,5 +1,4 @@
-import { useState } from 'react';
-import type { ReactNode, SubmitEvent } from 'react';
+import { useState, type ReactNode, type SubmitEvent } from 'react';
 import type { ContactClient, ContactMethod, Contacts } from '../../../src/client/rpc/contact-client.js';
 import { t } from '../i18n/translate.js';
 import { Button } from '../ui/controls/button.js';

@@ -1,6 +1,5 @@
 import { useState } from 'react';
-import { contactLimits } from '../../../src/client/rpc/contact-client.js';
-import type { Contacts } from '../../../src/client/rpc/contact-client.js';
+import { contactLimits, type Contacts } from '../../../src/client/rpc/contact-client.js';
 import { t } from '../i18n/translate.js';
 import { go } from '../navigation/route.js';
 import { useServiceRole } from '../session/service-role.js';
@@ -16,8 +15,7 @@ import rows from '../ui/styles/settings-row.module.css';
 import { ManualLink } from './manual-link.js';
 import { MethodList } from './method-list.js';
 import { SetupDialog } from './setup-dialog.js';
-import { useContacts } from './use-contacts.js';
-import type { ChangeContacts } from './use-contacts.js';
+import { useContacts, type ChangeContacts } from './use-contacts.js';
 
 type Parts = { readonly contacts: Contacts; readonly change: ChangeContacts };
 

@@ -1,8 +1,6 @@
-import { ContactClient } from '../../../src/client/rpc/contact-client.js';
-import type { Contacts } from '../../../src/client/rpc/contact-client.js';
+import { ContactClient, type Contacts } from '../../../src/client/rpc/contact-client.js';
 import { useSession } from '../session/session-context.js';
-import { useLiveList } from '../session/use-live-list.js';
-import type { ListSource, ShownList } from '../session/use-live-list.js';
+import { useLiveList, type ListSource, type ShownList } from '../session/use-live-list.js';
 import { usePolling } from '../session/use-polling.js';
 
 const ownContacts: ListSource<Contacts> = {

@@ -26,8 +26,7 @@ import { focusIfLost, isInThread } from '../ui/input/focus.js';
 import { LazyBoundary, NotLoaded } from '../ui/lazy/lazy-boundary.js';
 import { Notice } from '../ui/feedback/notice.js';
 import { PaneLoading } from '../ui/layout/pane-loading.js';
-import { formatRoute, useRoute } from '../navigation/route.js';
-import type { Part } from '../navigation/route.js';
+import { formatRoute, useRoute, type Part } from '../navigation/route.js';
 import { useNarrow } from '../browser/use-media.js';
 import { useHotkeys } from '../ui/input/use-hotkeys.js';
 import { Composer } from './composer/composer.js';
@@ -48,8 +47,7 @@ import { useMessageTools } from './editing/use-message-tools.js';
 import { listedRows } from './editor/edit.js';
 import { ActionErrorBar } from './editor/lazy.js';
 import { useEditors } from './editor/use-editors.js';
-import { useTimeline } from '../model/conversations/use-timeline.js';
-import type { OpenTimeline } from '../model/conversations/use-timeline.js';
+import { useTimeline, type OpenTimeline } from '../model/conversations/use-timeline.js';
 
 const Details = lazy(async () => (await import('./details/details.js')).Details);
 

@@ -1,5 +1,4 @@
-import { useCallback, useState } from 'react';
-import type { ReactNode } from 'react';
+import { useCallback, useState, type ReactNode } from 'react';
 import { hasReason } from '../../../src/client/client-error.js';
 import type { Timeline } from '../../../src/client/timeline.js';
 import { isolated } from '../ui/text/bidi-isolate.js';

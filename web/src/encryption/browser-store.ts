@@ -1,8 +1,6 @@
-import { openDB } from 'idb';
-import type { IDBPDatabase } from 'idb';
+import { openDB, type IDBPDatabase } from 'idb';
 import { closeOnDeletion } from '../../../src/client/encryption/close-on-deletion.js';
-import { deleteKeys } from '../../../src/client/encryption/device-store.js';
-import type { DeviceStore } from '../../../src/client/encryption/device-store.js';
+import { deleteKeys, type DeviceStore } from '../../../src/client/encryption/device-store.js';
 import { isClosed } from '../session/storage/database.js';
 import { keyDatabases, keysPrefix, supportsEncryption } from './key-databases.js';
 

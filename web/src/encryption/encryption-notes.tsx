@@ -1,5 +1,4 @@
-import { useEffect, useState, useSyncExternalStore } from 'react';
-import type { ReactNode } from 'react';
+import { useEffect, useState, useSyncExternalStore, type ReactNode } from 'react';
 import type { EncryptionDevice } from '../../../src/client/encryption/encryption-client.js';
 import { t } from '../i18n/translate.js';
 import { go } from '../navigation/route.js';

@@ -1,11 +1,12 @@
-import { EncryptionClient } from '../../../src/client/encryption/encryption-client.js';
-import type { EncryptionOverview } from '../../../src/client/encryption/encryption-client.js';
+import {
+  EncryptionClient,
+  type EncryptionOverview,
+} from '../../../src/client/encryption/encryption-client.js';
 import type { EncryptionStatus } from '../../../src/client/encryption/encryption.js';
 import type { ChatEvent } from '../../../src/client/types.js';
 import type { OpenSession } from '../session/app.js';
 import { usePersistence } from '../session/session-context.js';
-import { sharedList, useLiveList } from '../session/use-live-list.js';
-import type { ListSource } from '../session/use-live-list.js';
+import { sharedList, useLiveList, type ListSource } from '../session/use-live-list.js';
 import { asClientError, reportFailure } from './encryption-failure.js';
 import { supportsEncryption } from './key-databases.js';
 import { encryptionOf } from './encryption-of.js';

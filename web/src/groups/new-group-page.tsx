@@ -1,5 +1,4 @@
-import type { SubmitEvent } from 'react';
-import { useState } from 'react';
+import { useState, type SubmitEvent } from 'react';
 import { maxTitle, maxTopic } from '../../../src/client/rules/limits.js';
 import { MissingKeys } from '../encryption/conversation/missing-keys.js';
 import { useEncryptedStart } from '../encryption/conversation/use-encrypted-start.js';

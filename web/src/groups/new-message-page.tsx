@@ -1,5 +1,4 @@
-import type { SubmitEvent } from 'react';
-import { useState } from 'react';
+import { useState, type SubmitEvent } from 'react';
 import { PageHeader } from '../connection/page-header.js';
 import { MissingKeys } from '../encryption/conversation/missing-keys.js';
 import { useEncryptedStart } from '../encryption/conversation/use-encrypted-start.js';

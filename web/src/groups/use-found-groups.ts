@@ -2,8 +2,7 @@ import { useMemo } from 'react';
 import type { GroupSummary } from '../../../src/client/types.js';
 import { textOfPattern } from '../../../src/client/input/wildcard.js';
 import type { Named } from '../people/name-search.js';
-import { useNameSearch } from '../people/use-name-search.js';
-import type { Search } from '../people/use-name-search.js';
+import { useNameSearch, type Search } from '../people/use-name-search.js';
 import { useSession } from '../session/session-context.js';
 
 /** Finds open groups by words of their handles and titles. */

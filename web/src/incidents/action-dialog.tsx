@@ -1,5 +1,4 @@
-import { useEffect } from 'react';
-import type { ReactNode } from 'react';
+import { useEffect, type ReactNode } from 'react';
 import { askBeforeLeaving } from '../browser/ask-before-leaving.js';
 import type { Admission } from '../encryption/conversation/use-admission.js';
 import { Dialog } from '../ui/layout/dialog.js';

@@ -1,18 +1,19 @@
-import { useCallback, useState } from 'react';
-import type { ReactNode } from 'react';
+import { useCallback, useState, type ReactNode } from 'react';
 import type { ChatClient } from '../../../src/client/chat-client.js';
-import { IncidentClient, PartlyDone } from '../../../src/client/incidents/incident-client.js';
+import {
+  IncidentClient,
+  PartlyDone,
+  incidentSeverities,
+  incidentVisibilities,
+  type Declared,
+  type Incident,
+  type IncidentSeverity,
+  type IncidentVisibility,
+} from '../../../src/client/incidents/incident-client.js';
 import { TeamClient } from '../../../src/client/rpc/team-client.js';
 import { UrgentClient } from '../../../src/client/rpc/urgent-client.js';
 import type { Message } from '../../../src/client/types.js';
 import { isEncrypted } from '../../../src/model/content/encryption.js';
-import { incidentSeverities, incidentVisibilities } from '../../../src/client/incidents/incident-client.js';
-import type {
-  Declared,
-  Incident,
-  IncidentSeverity,
-  IncidentVisibility,
-} from '../../../src/client/incidents/incident-client.js';
 import { useEncryptedStart } from '../encryption/conversation/use-encrypted-start.js';
 import { t } from '../i18n/translate.js';
 import { beginningOf } from '../model/messages/characters.js';
@@ -30,8 +31,7 @@ import { Dialog } from '../ui/layout/dialog.js';
 import { isolated } from '../ui/text/bidi-isolate.js';
 import { ActionDialog } from './action-dialog.js';
 import { alertTitle, severityText } from './incident-text.js';
-import { closeIncidentDialog } from './open-dialog.js';
-import type { DeclareRequest } from './open-dialog.js';
+import { closeIncidentDialog, type DeclareRequest } from './open-dialog.js';
 import { useRequestId } from './use-request-id.js';
 
 const [maxTitle, maxMembers] = [100, 100];

@@ -1,8 +1,9 @@
-import { useState } from 'react';
-import type { ReactNode } from 'react';
-import { IncidentClient } from '../../../src/client/incidents/incident-client.js';
-import { incidentSeverities } from '../../../src/client/incidents/incident-client.js';
-import type { Incident } from '../../../src/client/incidents/incident-client.js';
+import { useState, type ReactNode } from 'react';
+import {
+  IncidentClient,
+  incidentSeverities,
+  type Incident,
+} from '../../../src/client/incidents/incident-client.js';
 import { useAdmission } from '../encryption/conversation/use-admission.js';
 import { t } from '../i18n/translate.js';
 import { PersonField } from '../people/person-field.js';

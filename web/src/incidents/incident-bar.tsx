@@ -1,5 +1,4 @@
-import { useEffect, useEffectEvent, useSyncExternalStore } from 'react';
-import type { ReactNode } from 'react';
+import { useEffect, useEffectEvent, useSyncExternalStore, type ReactNode } from 'react';
 import type { Time } from '../../../src/client/types.js';
 import type { Incident } from '../../../src/client/incidents/incident-client.js';
 import { useNarrow } from '../browser/use-media.js';
@@ -25,8 +24,7 @@ import {
   wordsOf,
 } from './incident-text.js';
 import { setOpenIncident } from './marks.js';
-import { incidentDialog, openIncidentDialog } from './open-dialog.js';
-import type { IncidentAction } from './open-dialog.js';
+import { incidentDialog, openIncidentDialog, type IncidentAction } from './open-dialog.js';
 import { unfinishedName, unfinishedUpdate } from './unfinished-update.js';
 import { useIncident } from './use-incident.js';
 import { useMinute } from '../ui/time/use-minute.js';

@@ -1,11 +1,9 @@
-import { useEffect, useEffectEvent } from 'react';
-import type { ReactNode } from 'react';
+import { useEffect, useEffectEvent, type ReactNode } from 'react';
 import { DeclareDialog } from './declare-dialog.js';
 import { EditDialog } from './edit-dialog.js';
 import type { DialogRequest, IncidentAction } from './open-dialog.js';
 import { PageDialog } from './page-dialog.js';
-import { ReviewDialog } from './review-dialog.js';
-import type { MarkdownView } from './review-dialog.js';
+import { ReviewDialog, type MarkdownView } from './review-dialog.js';
 import { TimelineDialog } from './timeline-dialog.js';
 import { UpdateDialog } from './update-dialog.js';
 import { useIncident } from './use-incident.js';

@@ -1,6 +1,5 @@
 import { mentionText } from '../../../src/client/display-text/mention-text.js';
-import { isBot } from '../../../src/client/display-text/people-text.js';
-import type { NameOf } from '../../../src/client/display-text/people-text.js';
+import { isBot, type NameOf } from '../../../src/client/display-text/people-text.js';
 import { incidentMessages } from '../../../src/client/incidents/texts.js';
 import { plainTextOf } from '../../../src/client/markup/plain-text.js';
 import type { Message, Time } from '../../../src/client/types.js';

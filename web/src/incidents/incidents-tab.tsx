@@ -1,14 +1,11 @@
-import { useMemo, useRef } from 'react';
-import type { ReactNode } from 'react';
-import { IncidentClient } from '../../../src/client/incidents/incident-client.js';
+import { useMemo, useRef, type ReactNode } from 'react';
+import { IncidentClient, type Incident } from '../../../src/client/incidents/incident-client.js';
 import type { Time } from '../../../src/client/types.js';
-import type { Incident } from '../../../src/client/incidents/incident-client.js';
 import { t } from '../i18n/translate.js';
 import { formatRoute } from '../navigation/route.js';
 import { useServiceRole } from '../session/service-role.js';
 import { usePeople } from '../session/session-context.js';
-import { useLiveList } from '../session/use-live-list.js';
-import type { ListSource } from '../session/use-live-list.js';
+import { useLiveList, type ListSource } from '../session/use-live-list.js';
 import { usePolling } from '../session/use-polling.js';
 import { Button } from '../ui/controls/button.js';
 import { Notice } from '../ui/feedback/notice.js';

@@ -1,5 +1,4 @@
-import { useState } from 'react';
-import type { ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
 import { IncidentClient } from '../../../src/client/incidents/incident-client.js';
 import { useAdmission } from '../encryption/conversation/use-admission.js';
 import { t } from '../i18n/translate.js';

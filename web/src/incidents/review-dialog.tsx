@@ -1,5 +1,4 @@
-import { useMemo } from 'react';
-import type { ComponentType, ReactNode } from 'react';
+import { useMemo, type ComponentType, type ReactNode } from 'react';
 import { reviewOf } from '../../../src/client/incidents/review.js';
 import { serverClock } from '../../../src/client/transport/server-clock.js';
 import { downloadFile } from '../browser/download.js';

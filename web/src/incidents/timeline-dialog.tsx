@@ -1,9 +1,8 @@
 import type { ReactNode } from 'react';
-import { IncidentClient } from '../../../src/client/incidents/incident-client.js';
+import { IncidentClient, type IncidentEntry } from '../../../src/client/incidents/incident-client.js';
 import { changeTexts, incidentMessages } from '../../../src/client/incidents/texts.js';
 import type { People } from '../../../src/client/people.js';
 import type { Message } from '../../../src/client/types.js';
-import type { IncidentEntry } from '../../../src/client/incidents/incident-client.js';
 import { t } from '../i18n/translate.js';
 import { usePeople, useSession } from '../session/session-context.js';
 import { IconButton } from '../ui/controls/icon-button.js';

@@ -1,9 +1,11 @@
-import { useState } from 'react';
-import type { ReactNode } from 'react';
-import { IncidentClient } from '../../../src/client/incidents/incident-client.js';
+import { useState, type ReactNode } from 'react';
+import {
+  IncidentClient,
+  incidentStatuses,
+  type IncidentEntry,
+  type IncidentStatus,
+} from '../../../src/client/incidents/incident-client.js';
 import { incidentMessages } from '../../../src/client/incidents/texts.js';
-import { incidentStatuses } from '../../../src/client/incidents/incident-client.js';
-import type { IncidentEntry, IncidentStatus } from '../../../src/client/incidents/incident-client.js';
 import { useAdmission } from '../encryption/conversation/use-admission.js';
 import { t } from '../i18n/translate.js';
 import { useChannels } from '../maintenance/channel-field.js';
@@ -18,8 +20,7 @@ import form from '../ui/styles/form.module.css';
 import { ActionDialog } from './action-dialog.js';
 import { alertTitle, statusText } from './incident-text.js';
 import { closeIncidentDialog, openIncidentDialog } from './open-dialog.js';
-import { unfinishedName, unfinishedUpdate } from './unfinished-update.js';
-import type { UnfinishedUpdate } from './unfinished-update.js';
+import { unfinishedName, unfinishedUpdate, type UnfinishedUpdate } from './unfinished-update.js';
 import type { IncidentState } from './use-incident.js';
 import { useRequestId } from './use-request-id.js';
 

@@ -1,7 +1,6 @@
 import { isBot } from '../../../src/client/display-text/people-text.js';
 import type { Message } from '../../../src/client/types.js';
-import type { IncidentMark } from '../../../src/client/incidents/incident-client.js';
-import { IncidentClient } from '../../../src/client/incidents/incident-client.js';
+import { IncidentClient, type IncidentMark } from '../../../src/client/incidents/incident-client.js';
 import { t } from '../i18n/translate.js';
 import { urgentOf } from '../model/messages/use-urgent.js';
 import { useSession } from '../session/session-context.js';

@@ -1,12 +1,14 @@
 import { useEffect } from 'react';
-import { IncidentClient } from '../../../src/client/incidents/incident-client.js';
+import {
+  IncidentClient,
+  type Incident,
+  type IncidentEntry,
+} from '../../../src/client/incidents/incident-client.js';
 import type { ChatEvent, Message } from '../../../src/client/types.js';
 import { isUnreadable } from '../../../src/model/content/encryption.js';
-import type { Incident, IncidentEntry } from '../../../src/client/incidents/incident-client.js';
 import type { OpenSession } from '../session/app.js';
 import { useSession } from '../session/session-context.js';
-import { useLiveList } from '../session/use-live-list.js';
-import type { ListSource } from '../session/use-live-list.js';
+import { useLiveList, type ListSource } from '../session/use-live-list.js';
 import { usePolling } from '../session/use-polling.js';
 
 export type IncidentState = { readonly incident: Incident; readonly entries: readonly IncidentEntry[] };

@@ -1,7 +1,6 @@
 import { useCallback, useState } from 'react';
 import { AdminClient } from '../../../src/client/rpc/admin-client.js';
-import { registrationOf } from '../../../src/client/login/anonymous-requests.js';
-import type { RegistrationState } from '../../../src/client/login/anonymous-requests.js';
+import { registrationOf, type RegistrationState } from '../../../src/client/login/anonymous-requests.js';
 import { t } from '../i18n/translate.js';
 import styles from '../groups/join-page.module.css';
 import { Standing } from '../session/service-role.js';

@@ -1,9 +1,7 @@
-import { useCallback, useMemo, useState } from 'react';
-import type { ReactNode } from 'react';
+import { useCallback, useMemo, useState, type ReactNode } from 'react';
 import { ClientError, hasReason } from '../../../src/client/client-error.js';
 import { typedUsername } from '../../../src/client/input/typed-username.js';
-import { InvitationClient } from '../../../src/client/mail/invitation-client.js';
-import type { OpenedInvitation } from '../../../src/client/mail/invitation-client.js';
+import { InvitationClient, type OpenedInvitation } from '../../../src/client/mail/invitation-client.js';
 import { LastDeviceWarning } from '../encryption/last-device-warning.js';
 import { t } from '../i18n/translate.js';
 import { go, readdress } from '../navigation/route.js';

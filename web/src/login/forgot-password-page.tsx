@@ -1,5 +1,4 @@
-import { useState } from 'react';
-import type { SubmitEvent } from 'react';
+import { useState, type SubmitEvent } from 'react';
 import { PasswordResetClient } from '../../../src/client/mail/password-reset-client.js';
 import { t } from '../i18n/translate.js';
 import { go } from '../navigation/route.js';

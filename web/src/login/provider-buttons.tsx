@@ -1,6 +1,5 @@
 import { useEffect, useState } from 'react';
-import { SignInClient } from '../../../src/client/login/sign-in-client.js';
-import type { SignInWays } from '../../../src/client/login/sign-in-client.js';
+import { SignInClient, type SignInWays } from '../../../src/client/login/sign-in-client.js';
 import { leaveFor } from './provider-ticket.js';
 import { useApp } from '../session/session-context.js';
 import { Button } from '../ui/controls/button.js';

@@ -1,10 +1,7 @@
-import { useEffect, useRef, useState } from 'react';
-import type { ReactNode, SubmitEvent } from 'react';
-import { SignInClient } from '../../../src/client/login/sign-in-client.js';
+import { useEffect, useRef, useState, type ReactNode, type SubmitEvent } from 'react';
+import { SignInClient, type Newcomer } from '../../../src/client/login/sign-in-client.js';
 import { typedUsername } from '../../../src/client/input/typed-username.js';
-import type { Newcomer } from '../../../src/client/login/sign-in-client.js';
-import { takeTicket } from './provider-ticket.js';
-import type { ProviderTicket } from './provider-ticket.js';
+import { takeTicket, type ProviderTicket } from './provider-ticket.js';
 import { useApp } from '../session/session-context.js';
 import { Button } from '../ui/controls/button.js';
 import { Logo } from '../ui/icons/logo.js';

@@ -1,6 +1,5 @@
 import { useEffect, useState } from 'react';
-import { registrationOf } from '../../../src/client/login/anonymous-requests.js';
-import type { RegistrationState } from '../../../src/client/login/anonymous-requests.js';
+import { registrationOf, type RegistrationState } from '../../../src/client/login/anonymous-requests.js';
 import { useApp } from '../session/session-context.js';
 import { Notice } from '../ui/feedback/notice.js';
 import { go } from '../navigation/route.js';

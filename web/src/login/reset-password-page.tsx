@@ -1,5 +1,4 @@
-import { useEffect, useState } from 'react';
-import type { SubmitEvent } from 'react';
+import { useEffect, useState, type SubmitEvent } from 'react';
 import { ClientError, hasReason } from '../../../src/client/client-error.js';
 import { resetLinkOf, resetPassword } from '../../../src/client/login/anonymous-requests.js';
 import { useApp } from '../session/session-context.js';

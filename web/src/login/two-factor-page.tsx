@@ -1,5 +1,4 @@
-import { useEffect, useState } from 'react';
-import type { SubmitEvent } from 'react';
+import { useEffect, useState, type SubmitEvent } from 'react';
 import type { LoginStep } from '../../../src/client/chat-client.js';
 import type { ShowCodes, TwoFactorResponse } from '../session/app.js';
 import { useApp } from '../session/session-context.js';

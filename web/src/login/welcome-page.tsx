@@ -1,5 +1,4 @@
-import { useEffect, useRef, useState } from 'react';
-import type { SubmitEvent } from 'react';
+import { useEffect, useRef, useState, type SubmitEvent } from 'react';
 import type { ChatClient } from '../../../src/client/chat-client.js';
 import { ClientError } from '../../../src/client/client-error.js';
 import { typedUsername } from '../../../src/client/input/typed-username.js';

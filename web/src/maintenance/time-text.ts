@@ -1,6 +1,5 @@
 import type { Time } from '../../../src/client/types.js';
-import { timeUnits, unitSeconds } from '../../../src/platform/time/time-units.js';
-import type { UnitCount } from '../../../src/platform/time/time-units.js';
+import { timeUnits, unitSeconds, type UnitCount } from '../../../src/platform/time/time-units.js';
 import { locale } from '../i18n/language.js';
 import { comingTime, dateAndTime } from '../ui/time/long-times.js';
 import { daysBetween } from '../ui/time/times.js';

@@ -2,8 +2,7 @@ import { useCallback, useMemo } from 'react';
 import type { ChatClient } from '../../../src/client/chat-client.js';
 import { MonitorClient } from '../../../src/client/rpc/monitor-client.js';
 import { useSession } from '../session/session-context.js';
-import { usePolledData } from '../session/use-polled-data.js';
-import type { PolledData } from '../session/use-polled-data.js';
+import { usePolledData, type PolledData } from '../session/use-polled-data.js';
 
 export function useMonitorClient(): MonitorClient {
   const { client } = useSession().session;

@@ -1,6 +1,10 @@
 import { useCallback, useState } from 'react';
-import { windowLimits } from '../../../src/client/rpc/monitor-client.js';
-import type { AlertSource, AlertSources, MonitorClient } from '../../../src/client/rpc/monitor-client.js';
+import {
+  windowLimits,
+  type AlertSource,
+  type AlertSources,
+  type MonitorClient,
+} from '../../../src/client/rpc/monitor-client.js';
 import { serverClock } from '../../../src/client/transport/server-clock.js';
 import { fieldValue } from '../../../src/platform/time/device-clock.js';
 import { hour } from '../../../src/platform/time/durations.js';

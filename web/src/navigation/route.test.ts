@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
-import { formatRoute, parseRoute } from './route.js';
-import type { Route } from './route.js';
+import { formatRoute, parseRoute, type Route } from './route.js';
 
 it.each<[string, Route]>([
   ['#/', { page: 'home' }],

@@ -1,6 +1,5 @@
 import { Listeners } from '../../../src/client/async/listeners.js';
-import { NoticeClient } from '../../../src/client/rpc/notice-client.js';
-import type { Notice } from '../../../src/client/rpc/notice-client.js';
+import { NoticeClient, type Notice } from '../../../src/client/rpc/notice-client.js';
 import type { ListSource } from '../session/use-live-list.js';
 
 export const noticeList: ListSource<Notice> = {

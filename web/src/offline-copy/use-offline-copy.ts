@@ -1,6 +1,9 @@
 import { useEffect, useMemo, useState } from 'react';
-import { isNewer, withoutExpired } from '../../../src/client/offline-copy/conversation-copy.js';
-import type { ConversationCopy } from '../../../src/client/offline-copy/conversation-copy.js';
+import {
+  isNewer,
+  withoutExpired,
+  type ConversationCopy,
+} from '../../../src/client/offline-copy/conversation-copy.js';
 import { isOfGeneration, readCheckpoint, readCopy } from '../../../src/client/offline-copy/copy-store.js';
 import { withChanges } from '../../../src/client/outbox/outbox-change.js';
 import type { TimelineSnapshot } from '../../../src/client/timeline.js';

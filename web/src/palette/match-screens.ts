@@ -1,7 +1,6 @@
 import english from '../../../locales/page/en.json' with { type: 'json' };
 import type { Catalogue } from '../../../src/model/i18n/translator.js';
-import { pageMessages } from '../i18n/translate.js';
-import type { MessageKey } from '../i18n/translate.js';
+import { pageMessages, type MessageKey } from '../i18n/translate.js';
 import { nameScorer, scores } from '../search/names/name-score.js';
 import { keywordsOf } from './keywords.js';
 import type { Screen } from './screens.js';

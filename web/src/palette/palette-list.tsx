@@ -1,10 +1,8 @@
-import { useEffect, useEffectEvent, useState } from 'react';
-import type { RefObject } from 'react';
+import { useEffect, useEffectEvent, useState, type RefObject } from 'react';
 import { t } from '../i18n/translate.js';
 import { isConverting } from '../ui/input/typing.js';
 import styles from './palette-list.module.css';
-import { keepInPlace } from './palette-row.js';
-import type { PaletteAction, PaletteRow } from './palette-row.js';
+import { keepInPlace, type PaletteAction, type PaletteRow } from './palette-row.js';
 import { useCommands } from './use-commands.js';
 import { usePaletteRows } from './use-palette-rows.js';
 

@@ -1,6 +1,13 @@
 // The frame and the field are a part of the first page, so they take keys at once. The list loads later.
-import { useEffect, useId, useRef, useState, useSyncExternalStore } from 'react';
-import type { KeyboardEvent, ReactElement } from 'react';
+import {
+  useEffect,
+  useId,
+  useRef,
+  useState,
+  useSyncExternalStore,
+  type KeyboardEvent,
+  type ReactElement,
+} from 'react';
 import { createPortal } from 'react-dom';
 import { t } from '../i18n/translate.js';
 import { useBackToClose } from '../navigation/history.js';

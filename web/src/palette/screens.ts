@@ -1,8 +1,7 @@
 import type { ComponentType } from 'react';
 import type { ServiceRole } from '../../../src/client/types.js';
 import { adminScreens } from '../admin/admin-screens.js';
-import { onCallParts } from '../navigation/route.js';
-import type { Route } from '../navigation/route.js';
+import { onCallParts, type Route } from '../navigation/route.js';
 import { settingsSections } from '../settings/settings-sections.js';
 import { ClusterIcon, OnCallIcon, PhoneIcon, SettingsIcon } from '../ui/icons/icons.js';
 import type { MessageKey } from '../i18n/translate.js';

@@ -1,5 +1,4 @@
-import { useLayoutEffect } from 'react';
-import type { ComponentProps, RefObject } from 'react';
+import { useLayoutEffect, type ComponentProps, type RefObject } from 'react';
 import { t } from '../i18n/translate.js';
 import { usePeople } from '../session/session-context.js';
 import { CloseIcon, OnCallIcon, PeopleIcon } from '../ui/icons/icons.js';

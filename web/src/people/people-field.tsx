@@ -1,5 +1,12 @@
-import { useEffect, useEffectEvent, useId, useRef, useState } from 'react';
-import type { ClipboardEvent, KeyboardEvent } from 'react';
+import {
+  useEffect,
+  useEffectEvent,
+  useId,
+  useRef,
+  useState,
+  type ClipboardEvent,
+  type KeyboardEvent,
+} from 'react';
 import { isBot } from '../../../src/client/display-text/people-text.js';
 import { suggestedTeams } from '../../../src/client/input/name-suggestions.js';
 import { t } from '../i18n/translate.js';

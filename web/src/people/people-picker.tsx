@@ -1,5 +1,4 @@
-import { useEffect, useEffectEvent, useRef, useState } from 'react';
-import type { KeyboardEvent } from 'react';
+import { useEffect, useEffectEvent, useRef, useState, type KeyboardEvent } from 'react';
 import { useChat, usePeople, useSession } from '../session/session-context.js';
 import { isBot } from '../../../src/client/display-text/people-text.js';
 import { personIn } from '../../../src/client/rules/conversation-names.js';

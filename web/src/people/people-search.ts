@@ -2,8 +2,7 @@ import type { ChatClient } from '../../../src/client/chat-client.js';
 import { findPeople } from '../../../src/client/lookup/find-people.js';
 import type { People } from '../../../src/client/people.js';
 import type { Profile } from '../../../src/client/types.js';
-import { bareName } from './name-search.js';
-import type { Named } from './name-search.js';
+import { bareName, type Named } from './name-search.js';
 
 /** A search for people by name. `self`: the user. `known`: receives the profiles that were found. */
 export function peopleOf(

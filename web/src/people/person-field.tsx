@@ -1,5 +1,4 @@
-import { useRef, useState } from 'react';
-import type { ComponentProps } from 'react';
+import { useRef, useState, type ComponentProps } from 'react';
 import { isBot } from '../../../src/client/display-text/people-text.js';
 import { t } from '../i18n/translate.js';
 import { TextField } from '../ui/controls/text-field.js';

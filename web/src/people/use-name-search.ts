@@ -3,8 +3,7 @@ import { nameMatcher } from '../../../src/client/rules/name-match.js';
 import { profileOf } from '../../../src/client/people.js';
 import type { Profile } from '../../../src/client/types.js';
 import { useSession } from '../session/session-context.js';
-import { NameSearch } from './name-search.js';
-import type { Found, Named } from './name-search.js';
+import { NameSearch, type Found, type Named } from './name-search.js';
 import { peopleOf } from './people-search.js';
 
 /** Milliseconds to wait after the last key. */

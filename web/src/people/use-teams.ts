@@ -1,6 +1,5 @@
 import { useCallback, useMemo } from 'react';
-import { TeamClient } from '../../../src/client/rpc/team-client.js';
-import type { TeamSummary } from '../../../src/client/rpc/team-client.js';
+import { TeamClient, type TeamSummary } from '../../../src/client/rpc/team-client.js';
 import { useStanding } from '../session/service-role.js';
 import { useSession } from '../session/session-context.js';
 import { useLoaded } from '../ui/feedback/use-loaded.js';

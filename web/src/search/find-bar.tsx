@@ -9,8 +9,7 @@ import styles from './find-bar.module.css';
 import { revealHit } from './messages/reveal-hit.js';
 import { useHighlights } from './messages/use-highlights.js';
 import { findQuery } from './find-query.js';
-import { useMessageSearch } from './messages/use-message-search.js';
-import type { ShownSearch } from './messages/use-message-search.js';
+import { useMessageSearch, type ShownSearch } from './messages/use-message-search.js';
 
 const pageSize = 50;
 /** More matches are loaded when only this number is left. */

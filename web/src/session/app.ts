@@ -1,16 +1,15 @@
-import { isStep } from '../../../src/client/chat-client.js';
-import type {
-  ChatClient,
-  DeviceInfo,
-  Login,
-  LoginAttempt,
-  LoginStep,
+import {
+  isStep,
+  type ChatClient,
+  type DeviceInfo,
+  type Login,
+  type LoginAttempt,
+  type LoginStep,
 } from '../../../src/client/chat-client.js';
 import { ChatModel } from '../../../src/client/chat-model.js';
 import { ChatSession } from '../../../src/client/chat-session.js';
 import { ClientError } from '../../../src/client/client-error.js';
-import { parseCache } from '../../../src/client/cache/cached-chat.js';
-import type { CachedChat, CacheStore } from '../../../src/client/cache/cached-chat.js';
+import { parseCache, type CachedChat, type CacheStore } from '../../../src/client/cache/cached-chat.js';
 import { Observable } from '../../../src/client/async/observable.js';
 import type { SavedSession, SessionIdentity } from '../../../src/client/types.js';
 import { nextTask } from '../browser/next-task.js';

@@ -1,6 +1,5 @@
 import { useEffect, useSyncExternalStore } from 'react';
-import { AdminClient } from '../../../src/client/rpc/admin-client.js';
-import type { ServiceStanding } from '../../../src/client/rpc/admin-client.js';
+import { AdminClient, type ServiceStanding } from '../../../src/client/rpc/admin-client.js';
 import { ClientError } from '../../../src/client/client-error.js';
 import { Observable } from '../../../src/client/async/observable.js';
 import { isRetried } from '../../../src/client/state/live-list.js';

@@ -1,6 +1,5 @@
 import { PersonalClient } from '../../../src/client/rpc/personal-client.js';
-import { SharedDrafts } from '../../../src/client/drafts/shared-drafts.js';
-import type { DraftStorage } from '../../../src/client/drafts/shared-drafts.js';
+import { SharedDrafts, type DraftStorage } from '../../../src/client/drafts/shared-drafts.js';
 import { draftName } from './drafts/draft-name.js';
 import type { OpenSession } from './app.js';
 import type { Drafts } from './drafts/drafts.js';

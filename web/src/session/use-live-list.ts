@@ -1,7 +1,11 @@
 import { useEffect, useState, useSyncExternalStore } from 'react';
 import type { ChatClient } from '../../../src/client/chat-client.js';
-import { LiveList } from '../../../src/client/state/live-list.js';
-import type { ListChange, LiveListOptions, LiveListSnapshot } from '../../../src/client/state/live-list.js';
+import {
+  LiveList,
+  type ListChange,
+  type LiveListOptions,
+  type LiveListSnapshot,
+} from '../../../src/client/state/live-list.js';
 import { t } from '../i18n/translate.js';
 import { readingProblem } from '../ui/feedback/error-text.js';
 import type { OpenSession } from './app.js';

@@ -2,8 +2,7 @@ import { useMemo } from 'react';
 import type { ChatClient } from '../../../src/client/chat-client.js';
 import { serverClock } from '../../../src/client/transport/server-clock.js';
 import type { Time } from '../../../src/client/types.js';
-import { useLiveList } from './use-live-list.js';
-import type { ListSource } from './use-live-list.js';
+import { useLiveList, type ListSource } from './use-live-list.js';
 import { usePolling } from './use-polling.js';
 
 export type PolledData<T> = {

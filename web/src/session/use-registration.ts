@@ -1,6 +1,5 @@
 import { useEffect, useState } from 'react';
-import { registrationOf } from '../../../src/client/login/anonymous-requests.js';
-import type { RegistrationState } from '../../../src/client/login/anonymous-requests.js';
+import { registrationOf, type RegistrationState } from '../../../src/client/login/anonymous-requests.js';
 import { useSession } from './session-context.js';
 
 /** Who can create an account. Undefined until it is known. */

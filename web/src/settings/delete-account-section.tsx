@@ -1,5 +1,4 @@
-import { useState } from 'react';
-import type { SubmitEvent } from 'react';
+import { useState, type SubmitEvent } from 'react';
 import { ClientError } from '../../../src/client/client-error.js';
 import { useApp, useSession } from '../session/session-context.js';
 import { Button } from '../ui/controls/button.js';

@@ -1,5 +1,4 @@
-import { useState } from 'react';
-import type { SubmitEvent } from 'react';
+import { useState, type SubmitEvent } from 'react';
 import { clientText } from '../../../src/client/display-text/session-text.js';
 import type { Session } from '../../../src/client/types.js';
 import { devices } from '../session/devices.js';

@@ -1,15 +1,12 @@
-import { useEffect, useState } from 'react';
-import type { SubmitEvent } from 'react';
-import { MailClient } from '../../../src/client/rpc/mail-client.js';
-import type { MailSettings } from '../../../src/client/rpc/mail-client.js';
+import { useEffect, useState, type SubmitEvent } from 'react';
+import { MailClient, type MailSettings } from '../../../src/client/rpc/mail-client.js';
 import { RadioGroup } from '../ui/controls/radio-group.js';
 import { useSession } from '../session/session-context.js';
 import { Button } from '../ui/controls/button.js';
 import { Notice } from '../ui/feedback/notice.js';
 import { Section } from '../ui/layout/section.js';
 import { TextField } from '../ui/controls/text-field.js';
-import { useAction } from '../ui/feedback/use-action.js';
-import type { Action } from '../ui/feedback/use-action.js';
+import { useAction, type Action } from '../ui/feedback/use-action.js';
 import { language } from '../i18n/language.js';
 import { t } from '../i18n/translate.js';
 import styles from '../ui/styles/form.module.css';

@@ -1,11 +1,9 @@
 import { useState } from 'react';
 import { typedList } from '../../../src/client/input/typed-list.js';
-import { ActivityClient } from '../../../src/client/rpc/activity-client.js';
-import type { KeywordChange } from '../../../src/client/rpc/activity-client.js';
+import { ActivityClient, type KeywordChange } from '../../../src/client/rpc/activity-client.js';
 import { t } from '../i18n/translate.js';
 import { useSession } from '../session/session-context.js';
-import { useLiveList } from '../session/use-live-list.js';
-import type { ListSource } from '../session/use-live-list.js';
+import { useLiveList, type ListSource } from '../session/use-live-list.js';
 import { Button } from '../ui/controls/button.js';
 import { TextField } from '../ui/controls/text-field.js';
 import { Notice } from '../ui/feedback/notice.js';

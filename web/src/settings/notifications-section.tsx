@@ -1,7 +1,6 @@
 import { useEffect, useState } from 'react';
 import { canNotify, needsHomeScreen } from '../notifications/can-notify.js';
-import { closedChoice, followChoice } from '../notifications/push-subscription.js';
-import type { ClosedChoice } from '../notifications/push-subscription.js';
+import { closedChoice, followChoice, type ClosedChoice } from '../notifications/push-subscription.js';
 import { show } from '../notifications/system-notifications.js';
 import { RadioGroup } from '../ui/controls/radio-group.js';
 import { useSession } from '../session/session-context.js';

@@ -1,5 +1,4 @@
-import { useState } from 'react';
-import type { SubmitEvent } from 'react';
+import { useState, type SubmitEvent } from 'react';
 import { ClientError } from '../../../src/client/client-error.js';
 import { SecurityClient } from '../../../src/client/rpc/security-client.js';
 import { SignInClient } from '../../../src/client/login/sign-in-client.js';

@@ -1,5 +1,4 @@
-import { useState } from 'react';
-import type { SubmitEvent } from 'react';
+import { useState, type SubmitEvent } from 'react';
 import { maxDisplayName, maxJobTitle } from '../../../src/client/rules/limits.js';
 import { PictureChoice } from '../files/pictures/picture-choice.js';
 import { usePeople, useSession } from '../session/session-context.js';

@@ -1,7 +1,5 @@
-import { useCallback, useEffect, useState } from 'react';
-import type { SubmitEvent } from 'react';
-import { SignInClient } from '../../../src/client/login/sign-in-client.js';
-import type { SignInLink, SignInWay } from '../../../src/client/login/sign-in-client.js';
+import { useCallback, useEffect, useState, type SubmitEvent } from 'react';
+import { SignInClient, type SignInLink, type SignInWay } from '../../../src/client/login/sign-in-client.js';
 import { leaveFor } from '../login/provider-ticket.js';
 import { useSession } from '../session/session-context.js';
 import { Button } from '../ui/controls/button.js';

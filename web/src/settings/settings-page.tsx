@@ -1,5 +1,12 @@
-import { useEffect, useEffectEvent, useRef, useState } from 'react';
-import type { MouseEvent, ReactNode, UIEvent } from 'react';
+import {
+  useEffect,
+  useEffectEvent,
+  useRef,
+  useState,
+  type MouseEvent,
+  type ReactNode,
+  type UIEvent,
+} from 'react';
 import { Section } from '../ui/layout/section.js';
 import { ProfileForm } from './profile-form.js';
 import { ContactSection } from '../contact-methods/contact-section.js';
@@ -21,8 +28,7 @@ import { PasswordSection } from './password-section.js';
 import { PrivacySection } from './privacy-section.js';
 import { SecuritySection } from '../two-factor/security-section.js';
 import { ProvidersSection } from './providers-section.js';
-import { formatRoute, readdress } from '../navigation/route.js';
-import type { SettingsPart } from '../navigation/route.js';
+import { formatRoute, readdress, type SettingsPart } from '../navigation/route.js';
 import { t } from '../i18n/translate.js';
 import { settingsSections } from './settings-sections.js';
 import styles from './settings-page.module.css';

@@ -2,8 +2,7 @@ import { useState } from 'react';
 import { t } from '../i18n/translate.js';
 import { Notice } from '../ui/feedback/notice.js';
 import { Option, Options } from './options.js';
-import { goToStep, StepCard } from './step-card.js';
-import type { StepProps } from './step-card.js';
+import { goToStep, StepCard, type StepProps } from './step-card.js';
 import type { Registration } from './use-guide.js';
 
 const ways: readonly Registration[] = ['invited', 'open', 'closed'];

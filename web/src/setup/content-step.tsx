@@ -7,8 +7,7 @@ import { useSession } from '../session/session-context.js';
 import check from '../ui/styles/check.module.css';
 import styles from './content-step.module.css';
 import { Option, Options } from './options.js';
-import { goToStep, StepCard } from './step-card.js';
-import type { StepProps } from './step-card.js';
+import { goToStep, StepCard, type StepProps } from './step-card.js';
 
 const sources = ['fresh', 'import'] as const;
 const suggestions = ['general', 'incidents', 'random'] as const;

@@ -1,11 +1,9 @@
 import { useState } from 'react';
-import { GroupChoice } from '../admin/group-choice.js';
-import type { ChosenGroup } from '../admin/group-choice.js';
+import { GroupChoice, type ChosenGroup } from '../admin/group-choice.js';
 import { useOpenGroups } from '../groups/use-found-groups.js';
 import { t } from '../i18n/translate.js';
 import { useChat, useSession } from '../session/session-context.js';
-import { goToStep, StepCard } from './step-card.js';
-import type { StepProps } from './step-card.js';
+import { goToStep, StepCard, type StepProps } from './step-card.js';
 
 /** Follows an import, so that neither the owner nor people who weren't in the export start without a channel. */
 export function DefaultChannels({ state, save }: StepProps) {

@@ -2,8 +2,7 @@ import { t } from '../i18n/translate.js';
 import { formatRoute, readdress } from '../navigation/route.js';
 import { LinkedText } from '../ui/text/linked-text.js';
 import form from '../ui/styles/form.module.css';
-import { StepCard } from './step-card.js';
-import type { StepProps } from './step-card.js';
+import { StepCard, type StepProps } from './step-card.js';
 import { openSteps } from './steps.js';
 
 /** Names what was skipped, and ends the guided setup for all owners. */

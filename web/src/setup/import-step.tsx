@@ -4,8 +4,7 @@ import { PaneLoading } from '../ui/layout/pane-loading.js';
 import { LazyBoundary, NotLoaded } from '../ui/lazy/lazy-boundary.js';
 import { lazy } from '../ui/lazy/lazy-component.js';
 import { DefaultChannels } from './default-channels.js';
-import { StepCard } from './step-card.js';
-import type { StepProps } from './step-card.js';
+import { StepCard, type StepProps } from './step-card.js';
 
 const ImportFlow = lazy(async () => (await import('../admin/import/import-flow.js')).ImportFlow);
 

@@ -4,8 +4,7 @@ import { WorkspaceNameField } from '../admin/workspace-name-field.js';
 import { t } from '../i18n/translate.js';
 import { usePeople, useSession } from '../session/session-context.js';
 import { TextField } from '../ui/controls/text-field.js';
-import { goToStep, StepCard } from './step-card.js';
-import type { StepProps } from './step-card.js';
+import { goToStep, StepCard, type StepProps } from './step-card.js';
 
 /** Asks for the workspace's name, and for the owner's, which the people who are invited will see. */
 export function NameStep({ state, save }: StepProps) {

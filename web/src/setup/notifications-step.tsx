@@ -1,7 +1,6 @@
 import { t } from '../i18n/translate.js';
 import { NotificationChoice, useNotificationState } from '../settings/notifications-section.js';
-import { goToStep, StepCard } from './step-card.js';
-import type { StepProps } from './step-card.js';
+import { goToStep, StepCard, type StepProps } from './step-card.js';
 
 export function NotificationsStep({ save }: StepProps) {
   const notifications = useNotificationState();

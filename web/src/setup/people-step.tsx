@@ -2,8 +2,7 @@ import { useCallback, useState } from 'react';
 import { InvitationForm } from '../admin/invitation-form.js';
 import { InvitePeople } from '../admin/invitations/invite-people.js';
 import { useInvitations } from '../admin/invitations/use-invitations.js';
-import { LinkDialog } from '../admin/link-dialog.js';
-import type { ShownLink } from '../admin/link-dialog.js';
+import { LinkDialog, type ShownLink } from '../admin/link-dialog.js';
 import { MailSetup } from '../admin/mail/mail-setup.js';
 import { useAdmin } from '../admin/use-admin.js';
 import { t } from '../i18n/translate.js';
@@ -12,8 +11,7 @@ import { Notice } from '../ui/feedback/notice.js';
 import { useAction } from '../ui/feedback/use-action.js';
 import { useLoaded } from '../ui/feedback/use-loaded.js';
 import { PaneLoading } from '../ui/layout/pane-loading.js';
-import { goToStep, StepCard } from './step-card.js';
-import type { StepProps } from './step-card.js';
+import { goToStep, StepCard, type StepProps } from './step-card.js';
 
 const ways = ['link', 'email'] as const;
 

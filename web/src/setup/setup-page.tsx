@@ -1,7 +1,6 @@
 import { useEffect } from 'react';
 import { t } from '../i18n/translate.js';
-import { formatRoute, go, readdress } from '../navigation/route.js';
-import type { SetupPart } from '../navigation/route.js';
+import { formatRoute, go, readdress, type SetupPart } from '../navigation/route.js';
 import { useStanding } from '../session/service-role.js';
 import { Button } from '../ui/controls/button.js';
 import { Notice } from '../ui/feedback/notice.js';
@@ -19,8 +18,7 @@ import { PeopleStep } from './people-step.js';
 import { Progress } from './progress.js';
 import styles from './setup-page.module.css';
 import { openSteps, steps } from './steps.js';
-import { useGuide } from './use-guide.js';
-import type { GuideState } from './use-guide.js';
+import { useGuide, type GuideState } from './use-guide.js';
 
 const screens = {
   name: NameStep,

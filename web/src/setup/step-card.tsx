@@ -1,8 +1,6 @@
-import { useEffect, useRef } from 'react';
-import type { ReactNode } from 'react';
+import { useEffect, useRef, type ReactNode } from 'react';
 import { t } from '../i18n/translate.js';
-import { go } from '../navigation/route.js';
-import type { SetupPart, SetupRoute } from '../navigation/route.js';
+import { go, type SetupPart, type SetupRoute } from '../navigation/route.js';
 import { Button } from '../ui/controls/button.js';
 import { Notice } from '../ui/feedback/notice.js';
 import { useAction } from '../ui/feedback/use-action.js';

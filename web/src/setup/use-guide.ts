@@ -2,8 +2,7 @@ import { AdminClient } from '../../../src/client/rpc/admin-client.js';
 import type { ServiceSettings, ServiceSetup, SetupChange } from '../../../src/client/types.js';
 import { useAdmin } from '../admin/use-admin.js';
 import { setServiceInfo } from '../session/service-info.js';
-import { useLiveList } from '../session/use-live-list.js';
-import type { ListSource } from '../session/use-live-list.js';
+import { useLiveList, type ListSource } from '../session/use-live-list.js';
 
 export type Registration = Exclude<ServiceSettings['registration'], 'local'>;
 

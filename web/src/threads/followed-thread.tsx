@@ -5,8 +5,7 @@ import { ListedMessages } from '../conversation/lists/listed-messages.js';
 import { UnreadMark } from '../conversation/threads/unread-mark.js';
 import dividers from '../conversation/timeline/divider-row.module.css';
 import { t } from '../i18n/translate.js';
-import { formatRoute } from '../navigation/route.js';
-import type { Route } from '../navigation/route.js';
+import { formatRoute, type Route } from '../navigation/route.js';
 import { useBlocked, useSession } from '../session/session-context.js';
 import styles from './followed-thread.module.css';
 

@@ -1,5 +1,4 @@
-import { useState } from 'react';
-import type { SubmitEvent } from 'react';
+import { useState, type SubmitEvent } from 'react';
 import type { CodeSetup } from '../../../src/client/rpc/security-client.js';
 import { Button } from '../ui/controls/button.js';
 import { QrCode } from '../ui/controls/qr-code.js';

@@ -1,5 +1,4 @@
-import { useState } from 'react';
-import type { SubmitEvent } from 'react';
+import { useState, type SubmitEvent } from 'react';
 import type { Passkey, SecurityClient } from '../../../src/client/rpc/security-client.js';
 import { deviceName } from '../session/device-name.js';
 import { Button } from '../ui/controls/button.js';

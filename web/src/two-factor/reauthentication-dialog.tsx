@@ -1,7 +1,5 @@
-import { useEffect, useState, useSyncExternalStore } from 'react';
-import type { SubmitEvent } from 'react';
-import { SecurityClient } from '../../../src/client/rpc/security-client.js';
-import type { ProofWays } from '../../../src/client/rpc/security-client.js';
+import { useEffect, useState, useSyncExternalStore, type SubmitEvent } from 'react';
+import { SecurityClient, type ProofWays } from '../../../src/client/rpc/security-client.js';
 import { useSession } from '../session/session-context.js';
 import { Button } from '../ui/controls/button.js';
 import { Dialog } from '../ui/layout/dialog.js';

@@ -1,7 +1,11 @@
 import { useCallback, useEffect, useState } from 'react';
 import { ClientError } from '../../../src/client/client-error.js';
-import { SecurityClient } from '../../../src/client/rpc/security-client.js';
-import type { CodeSetup, Passkey, Security } from '../../../src/client/rpc/security-client.js';
+import {
+  SecurityClient,
+  type CodeSetup,
+  type Passkey,
+  type Security,
+} from '../../../src/client/rpc/security-client.js';
 import { useSession } from '../session/session-context.js';
 import { Button } from '../ui/controls/button.js';
 import { classes } from '../ui/styles/classes.js';

@@ -1,7 +1,5 @@
-import { useLayoutEffect, useRef, useState } from 'react';
-import type { RefObject } from 'react';
-import { isMention } from './load-backlog.js';
-import type { Backlog } from './load-backlog.js';
+import { useLayoutEffect, useRef, useState, type RefObject } from 'react';
+import { isMention, type Backlog } from './load-backlog.js';
 
 export type MentionStops = {
   /** Number of mentions that are neither on the screen nor confirmed. */

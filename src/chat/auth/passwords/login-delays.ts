@@ -1,7 +1,6 @@
 import { backOffDelay } from '../../../platform/retry/back-off.js';
 import { minute, second } from '../../../platform/time/durations.js';
-import { delayOf, dueAfter } from '../../concurrency/rate-limit.js';
-import type { Rate } from '../../concurrency/rate-limit.js';
+import { delayOf, dueAfter, type Rate } from '../../concurrency/rate-limit.js';
 import type { Time } from '../../context/types.js';
 import type { LoginsRecord } from '../../tables/session-tables.js';
 

@@ -6,8 +6,7 @@ import type { ChatContext } from '../../context/chat-context.js';
 import { ChatError } from '../../errors/chat-error.js';
 import { activeProfile } from '../../people/account-lookup.js';
 import { readRow } from '../../store-access/read-rows.js';
-import { transact } from '../../store-access/transaction.js';
-import type { Transaction } from '../../store-access/transaction.js';
+import { transact, type Transaction } from '../../store-access/transaction.js';
 import type { RowOf } from '../../tables/table.js';
 import { tables } from '../../tables/tables.js';
 import {
@@ -18,8 +17,8 @@ import {
   isKnown,
   loginDelay,
   noLogins,
+  type Logins,
 } from './login-delays.js';
-import type { Logins } from './login-delays.js';
 
 /**
  * Maximum number of login attempts for one account that wait on this node: from all unknown origins together,

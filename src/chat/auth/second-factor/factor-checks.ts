@@ -1,7 +1,6 @@
 import type { ChatContext } from '../../context/chat-context.js';
 import { ChatError } from '../../errors/chat-error.js';
-import { hasApp } from '../../tables/factor-tables.js';
-import type { FactorsRecord } from '../../tables/factor-tables.js';
+import { hasApp, type FactorsRecord } from '../../tables/factor-tables.js';
 import { afterRightCode, afterWrongCode, codeDelay } from './code-delays.js';
 import type { PasskeyUse, Passkeys } from './passkeys.js';
 import { hashOfCode, parseRecoveryCode } from './recovery-codes.js';

@@ -4,13 +4,11 @@ import type { Caller } from '../../context/types.js';
 import { ChatError } from '../../errors/chat-error.js';
 import { callerAccount, transactAs } from '../../people/account-lookup.js';
 import { read, readRow } from '../../store-access/read-rows.js';
-import { hasApp, hasFactor, noFactors } from '../../tables/factor-tables.js';
-import type { FactorsRecord } from '../../tables/factor-tables.js';
+import { hasApp, hasFactor, noFactors, type FactorsRecord } from '../../tables/factor-tables.js';
 import { tables } from '../../tables/tables.js';
 import type { LoginGuard } from '../passwords/login-guard.js';
 import type { FactorResponse, FactorChecks, Verdict } from './factor-checks.js';
-import { fitsHost } from './passkey-domain.js';
-import type { PageSite } from './passkey-domain.js';
+import { fitsHost, type PageSite } from './passkey-domain.js';
 import type { Passkeys } from './passkeys.js';
 import type { ProofWays } from './second-factors.js';
 

@@ -1,5 +1,4 @@
-import { createPrivateKey, createPublicKey, sign, verify } from 'node:crypto';
-import type { KeyObject } from 'node:crypto';
+import { createPrivateKey, createPublicKey, sign, verify, type KeyObject } from 'node:crypto';
 import { day } from '../../../platform/time/durations.js';
 import { outsideRequest } from '../../../storage/kv/read-barrier.js';
 import { lruCache } from '../../concurrency/lru-cache.js';

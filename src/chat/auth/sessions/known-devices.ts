@@ -4,8 +4,7 @@ import type { ChatContext } from '../../context/chat-context.js';
 import { confirmedTime } from '../../context/confirmed-time.js';
 import type { ClientKind } from '../../context/types.js';
 import { readRow } from '../../store-access/read-rows.js';
-import { transact } from '../../store-access/transaction.js';
-import type { Transaction } from '../../store-access/transaction.js';
+import { transact, type Transaction } from '../../store-access/transaction.js';
 import type { DevicesRecord } from '../../tables/session-tables.js';
 import { tables } from '../../tables/tables.js';
 

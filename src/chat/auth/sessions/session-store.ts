@@ -17,15 +17,18 @@ import type { DirectoryAuthenticator, LocalLoginRule } from './login-sources.js'
 import { PasswordLogin } from './password-login.js';
 import { PasswordlessLogin } from './passwordless-login.js';
 import { PatientCallers } from './patient-callers.js';
-import { SessionOpening, allSessions } from './session-opening.js';
-import type { NewDevice } from './session-opening.js';
-import { SessionReads } from './session-reads.js';
-import type { SessionRow } from './session-reads.js';
+import { SessionOpening, allSessions, type NewDevice } from './session-opening.js';
+import { SessionReads, type SessionRow } from './session-reads.js';
 import { SessionRenewal } from './session-renewal.js';
 import { parseSessionToken } from './session-token.js';
 import { callerOf, requireSessionId, viewOf } from './session-views.js';
-import { requireDeviceName } from './sessions.js';
-import type { AuthenticateOptions, LoginRequest, SessionUpdate, SessionWatcher } from './sessions.js';
+import {
+  requireDeviceName,
+  type AuthenticateOptions,
+  type LoginRequest,
+  type SessionUpdate,
+  type SessionWatcher,
+} from './sessions.js';
 
 /** Milliseconds for which this node may accept changes from a session that another node has ended (the exception in G6). */
 const trustedFor = 1_000;

@@ -9,22 +9,27 @@ import {
   withReadable,
 } from '../../membership/direct-heads.js';
 import { directMembers } from '../../message-log/member-lookup.js';
-import { plainMessage } from '../../message-log/message-log.js';
-import type { StoredMessage } from '../../message-log/message-log.js';
+import { plainMessage, type StoredMessage } from '../../message-log/message-log.js';
 import { toMessage } from '../../message-log/to-message.js';
 import type { Writer } from '../../people/usernames.js';
 import { closedAt, isReadable, openedAt } from '../../tables/readable-ranges.js';
-import type { HeadRecord, InfoRecord } from '../../tables/tables.js';
 import type { MessageRecord } from '../../tables/message-record.js';
-import { tables } from '../../tables/tables.js';
-import { LogCommitBuilder } from '../messages/log-commit-builder.js';
-import type { CommitBase, LogState } from '../messages/log-commit-builder.js';
+import { tables, type HeadRecord, type InfoRecord } from '../../tables/tables.js';
+import { LogCommitBuilder, type CommitBase, type LogState } from '../messages/log-commit-builder.js';
 import type { LogKind } from '../messages/log-kind.js';
-import { appendWeight, changeWeightOf, changesUrgent, editBytes } from '../messages/message-operations.js';
-import type { Append, Delete, LogOperation, Edit, MessageOperation } from '../messages/message-operations.js';
+import {
+  appendWeight,
+  changeWeightOf,
+  changesUrgent,
+  editBytes,
+  type Append,
+  type Delete,
+  type LogOperation,
+  type Edit,
+  type MessageOperation,
+} from '../messages/message-operations.js';
 import type { ReferencedMessages } from '../messages/referenced-messages.js';
-import { noThreads } from '../threads/thread-base.js';
-import type { ThreadBase } from '../threads/thread-base.js';
+import { noThreads, type ThreadBase } from '../threads/thread-base.js';
 import { DirectThreads, readDirectThreads, threadNeeds } from './direct-threads.js';
 
 export type DirectState = LogState & {

@@ -5,10 +5,8 @@ import type { HeadRecord } from '../../tables/tables.js';
 import type { MessageRecord } from '../../tables/message-record.js';
 import type { Append, LogOperation } from '../messages/message-operations.js';
 import type { ReferencedMessages } from '../messages/referenced-messages.js';
-import { readThreadBase } from '../threads/thread-base.js';
-import type { ThreadBase, ThreadNeed } from '../threads/thread-base.js';
-import { ThreadCommitBuilder } from '../threads/thread-commit-builder.js';
-import type { Place, ThreadWrites } from '../threads/thread-commit-builder.js';
+import { readThreadBase, type ThreadBase, type ThreadNeed } from '../threads/thread-base.js';
+import { ThreadCommitBuilder, type Place, type ThreadWrites } from '../threads/thread-commit-builder.js';
 
 /** The threads that an operation may change. None for an ordinary message. */
 export function threadNeeds(

@@ -3,13 +3,16 @@ import { aliasesOfAll } from '../../../model/markup/mentions.js';
 import type { Key, Write } from '../../../storage/kv/store.js';
 import type { GroupEvent, Member, Message, Time } from '../../context/types.js';
 import { ChatError } from '../../errors/chat-error.js';
-import { authorize, requireWritable, mayMentionAll } from '../../membership/group-permissions.js';
-import type { GroupAction } from '../../membership/group-permissions.js';
+import {
+  authorize,
+  requireWritable,
+  mayMentionAll,
+  type GroupAction,
+} from '../../membership/group-permissions.js';
 import { membersIn } from '../../message-log/member-lookup.js';
 import { editedMentionRows, mentionRows } from '../../message-log/mention-rows.js';
 import { urgentIn } from '../../message-log/message-content.js';
-import { plainMessage } from '../../message-log/message-log.js';
-import type { StoredMessage } from '../../message-log/message-log.js';
+import { plainMessage, type StoredMessage } from '../../message-log/message-log.js';
 import { toMessage } from '../../message-log/to-message.js';
 import { foldUsername } from '../../people/username.js';
 import type { Writer } from '../../people/usernames.js';
@@ -33,23 +36,20 @@ import {
   withAside,
   withSender,
   withoutSenders,
+  type Senders,
 } from '../../tables/sender-blocks.js';
-import type { Senders } from '../../tables/sender-blocks.js';
-import { LogCommitBuilder } from '../messages/log-commit-builder.js';
-import type { CommitBase } from '../messages/log-commit-builder.js';
-import { isHandling } from '../messages/message-operations.js';
-import type {
-  AnswerUrgent,
-  Append,
-  Delete,
-  LogOperation,
-  Edit,
-  MessageOperation,
+import { LogCommitBuilder, type CommitBase } from '../messages/log-commit-builder.js';
+import {
+  isHandling,
+  type AnswerUrgent,
+  type Append,
+  type Delete,
+  type LogOperation,
+  type Edit,
+  type MessageOperation,
 } from '../messages/message-operations.js';
-import { noThreads } from '../threads/thread-base.js';
-import type { ThreadNeed } from '../threads/thread-base.js';
-import { ThreadCommitBuilder } from '../threads/thread-commit-builder.js';
-import type { Place, ThreadWrites } from '../threads/thread-commit-builder.js';
+import { noThreads, type ThreadNeed } from '../threads/thread-base.js';
+import { ThreadCommitBuilder, type Place, type ThreadWrites } from '../threads/thread-commit-builder.js';
 import { titleFrom } from '../threads/thread-title.js';
 import { GroupReports } from './group-reports.js';
 import type { GroupState } from './group-state.js';

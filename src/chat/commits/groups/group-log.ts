@@ -22,10 +22,8 @@ import {
 import type { ReferencedMessages } from '../messages/referenced-messages.js';
 import { readBlockedMentions } from '../threads/blocked-mentions.js';
 import { readThreadBase } from '../threads/thread-base.js';
-import { GroupCommitBuilder } from './group-commit-builder.js';
-import type { GroupOperation } from './group-commit-builder.js';
-import { readGroup, readMembers } from './group-state.js';
-import type { GroupState } from './group-state.js';
+import { GroupCommitBuilder, type GroupOperation } from './group-commit-builder.js';
+import { readGroup, readMembers, type GroupState } from './group-state.js';
 import { threadMentions, threadNeeds } from './thread-needs.js';
 
 /** Approximate maximum of members that a writer keeps in memory, including names that were not found. */

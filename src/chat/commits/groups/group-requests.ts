@@ -1,8 +1,19 @@
 import type { Writer } from '../../people/usernames.js';
 import type { MemberRecord } from '../../tables/group-tables.js';
 import type { Change } from './group-change.js';
-import { adding, joining, leaving, removing, settingRole } from './member-changes.js';
-import type { Add, Departure, GroupSource, Join, Remove, SetRole } from './member-changes.js';
+import {
+  adding,
+  joining,
+  leaving,
+  removing,
+  settingRole,
+  type Add,
+  type Departure,
+  type GroupSource,
+  type Join,
+  type Remove,
+  type SetRole,
+} from './member-changes.js';
 import { following, moving, titling } from './thread-changes.js';
 
 /** A change of a group's members or threads as plain data, which can be forwarded to another node. */

@@ -8,14 +8,12 @@ import { requireWritable } from '../../membership/group-permissions.js';
 import type { Newcomer } from '../../membership/group-entries.js';
 import { foldUsername } from '../../people/username.js';
 import type { GroupRecord, MemberRecord } from '../../tables/group-tables.js';
-import { closedAt, openedAt, union } from '../../tables/readable-ranges.js';
-import type { Readable } from '../../tables/readable-ranges.js';
+import { closedAt, openedAt, union, type Readable } from '../../tables/readable-ranges.js';
 import { tables } from '../../tables/tables.js';
 import { readAll } from '../../store-access/read-all.js';
 import { Overtaken } from './group-change.js';
 import type { GroupCommitBuilder } from './group-commit-builder.js';
-import { readMembers } from './group-state.js';
-import type { GroupState } from './group-state.js';
+import { readMembers, type GroupState } from './group-state.js';
 
 // Changes of a group's members, to be combined in one commit.
 

@@ -6,14 +6,12 @@ import { refusal } from '../../membership/group-permissions.js';
 import { findProfile } from '../../people/account-lookup.js';
 import { foldUsername } from '../../people/username.js';
 import type { GroupRecord, InvitationRecord, MemberRecord } from '../../tables/group-tables.js';
-import { intersection } from '../../tables/readable-ranges.js';
-import type { Readable } from '../../tables/readable-ranges.js';
+import { intersection, type Readable } from '../../tables/readable-ranges.js';
 import { tables } from '../../tables/tables.js';
 import { isSuspended } from '../../service/suspension.js';
 import { readRow } from '../../store-access/read-rows.js';
 import type { GroupCommitBuilder } from './group-commit-builder.js';
-import { readMembers } from './group-state.js';
-import type { GroupState } from './group-state.js';
+import { readMembers, type GroupState } from './group-state.js';
 
 /** An invitation that somebody is using to join. */
 export type UsedInvitation = {

@@ -2,8 +2,7 @@
 import type { Store } from '../../../storage/kv/store.js';
 import type { MemberRole } from '../../context/types.js';
 import { ChatError } from '../../errors/chat-error.js';
-import { GroupEntries } from '../../membership/group-entries.js';
-import type { Newcomer } from '../../membership/group-entries.js';
+import { GroupEntries, type Newcomer } from '../../membership/group-entries.js';
 import type { GroupPeople } from '../../membership/group-people.js';
 import { outranks, requireWritable } from '../../membership/group-permissions.js';
 import type { Writer } from '../../people/usernames.js';
@@ -19,10 +18,9 @@ import {
   promote,
   setRole,
   turnAway,
+  type Heir,
 } from './group-roster.js';
-import type { Heir } from './group-roster.js';
-import { countUse, grantedBy, readInvitation } from './invitation-use.js';
-import type { UsedInvitation } from './invitation-use.js';
+import { countUse, grantedBy, readInvitation, type UsedInvitation } from './invitation-use.js';
 
 export type GroupSource = { readonly store: Store; readonly people: GroupPeople; readonly groupId: string };
 

@@ -9,8 +9,7 @@ import { hasNames } from '../../tables/policy-tables.js';
 import { laterStep, nextStepTime } from '../../tables/urgent-tables.js';
 import type { MessageCommitBuilder } from './message-commit-builder.js';
 import type { AlertChange, AnswerUrgent, Reopening, Wake } from './message-operations.js';
-import { without } from './urgent-rows.js';
-import type { UrgentRows } from './urgent-rows.js';
+import { without, type UrgentRows } from './urgent-rows.js';
 
 /** Milliseconds that a person who is paged again has before the owners are paged, if no step is left. */
 const ownersDelay = 300_000;

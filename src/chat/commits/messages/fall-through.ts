@@ -1,6 +1,13 @@
 // What follows when an attempt has reached nobody (G16): the next step, then the channel's owners, then a notice.
-import { nextStepTime, noticeStep, ownersStep, waitingIn } from '../../tables/urgent-tables.js';
-import type { EscalationRecord, Reach, StoredAttempt } from '../../tables/urgent-tables.js';
+import {
+  nextStepTime,
+  noticeStep,
+  ownersStep,
+  waitingIn,
+  type EscalationRecord,
+  type Reach,
+  type StoredAttempt,
+} from '../../tables/urgent-tables.js';
 import type { Verdict } from './message-operations.js';
 
 const reaches: readonly Reach[] = ['none', 'app', 'delivered'];

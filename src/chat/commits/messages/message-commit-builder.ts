@@ -1,16 +1,14 @@
 import type { Key, KeyRange, Write } from '../../../storage/kv/store.js';
 import { ChatError } from '../../errors/chat-error.js';
 import { logWrites } from '../../message-log/change-log.js';
-import { plainMessage, putMessage } from '../../message-log/message-log.js';
-import type { StoredMessage } from '../../message-log/message-log.js';
+import { plainMessage, putMessage, type StoredMessage } from '../../message-log/message-log.js';
 import { optionIdsOf } from '../../message-log/votes.js';
 import { fileErasures } from '../../tables/attached-file.js';
 import type { PinsRecord, AnnotationRecord, VersionRecord } from '../../tables/change-tables.js';
 import type { MessageRecord } from '../../tables/message-record.js';
 import { tables } from '../../tables/tables.js';
 import { alertKeys, urgentErasures } from './urgent-erasures.js';
-import { reactionName } from './referenced-messages.js';
-import type { ReferencedMessages } from './referenced-messages.js';
+import { reactionName, type ReferencedMessages } from './referenced-messages.js';
 
 export const nothingDone: AnnotationRecord = {
   entry: 0,

@@ -1,7 +1,6 @@
 import type { PageRecord } from '../../tables/alert-tables.js';
-import type { Reach } from '../../tables/urgent-tables.js';
+import type { Reach, Rounds } from '../../tables/urgent-tables.js';
 import type { PolicyRecord } from '../../tables/policy-tables.js';
-import type { Rounds } from '../../tables/urgent-tables.js';
 import type { ContentInput } from '../../../model/content/content.js';
 import type { EditBase } from '../../../model/edit-base.js';
 import type { Message, Time } from '../../context/types.js';

@@ -1,15 +1,13 @@
 import type { EscalationRecord } from '../../tables/urgent-tables.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { ReadRequest, Revision, Store } from '../../../storage/kv/store.js';
-import { decodeMessage } from '../../message-log/message-log.js';
-import type { StoredMessage } from '../../message-log/message-log.js';
+import { decodeMessage, type StoredMessage } from '../../message-log/message-log.js';
 import { isVoteKey } from '../../message-log/votes.js';
 import type { PinsRecord, AnnotationRecord } from '../../tables/change-tables.js';
 import { tables } from '../../tables/tables.js';
 import { readAll } from '../../store-access/read-all.js';
 import type { PageRecord } from '../../tables/alert-tables.js';
-import { changesUrgent } from './message-operations.js';
-import type { LogOperation } from './message-operations.js';
+import { changesUrgent, type LogOperation } from './message-operations.js';
 
 /** The stored messages that the operations of a commit refer to, and their changes. */
 export type ReferencedMessages = {

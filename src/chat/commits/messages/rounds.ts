@@ -3,8 +3,7 @@
 import { urgentLimits } from '../../../model/content/urgent.js';
 import type { Time } from '../../context/types.js';
 import type { PolicyRecord } from '../../tables/policy-tables.js';
-import { waitingIn } from '../../tables/urgent-tables.js';
-import type { EscalationRecord, Rounds } from '../../tables/urgent-tables.js';
+import { waitingIn, type EscalationRecord, type Rounds } from '../../tables/urgent-tables.js';
 
 /** The rounds of a new opening. Undefined if the policy runs once. */
 export function roundsOf({

@@ -1,8 +1,7 @@
 import type { Store } from '../../../storage/kv/store.js';
 import { yieldToEventLoop } from '../../concurrency/yield-to-event-loop.js';
 import { unlessUnreadable } from '../../errors/unreadable-pack.js';
-import { readMessages } from '../../message-log/message-log.js';
-import type { StoredMessage } from '../../message-log/message-log.js';
+import { readMessages, type StoredMessage } from '../../message-log/message-log.js';
 import { NameTable } from './name-table.js';
 
 /** More than `recognised` of the writer, for the messages that wait for their commit. */

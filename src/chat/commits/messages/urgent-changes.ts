@@ -1,6 +1,5 @@
 import { isBot } from '../../../model/bots.js';
-import { urgentLimits } from '../../../model/content/urgent.js';
-import type { UrgentState } from '../../../model/content/urgent.js';
+import { urgentLimits, type UrgentState } from '../../../model/content/urgent.js';
 import type { Message } from '../../context/types.js';
 import { ChatError } from '../../errors/chat-error.js';
 import { urgentIn } from '../../message-log/message-content.js';
@@ -17,8 +16,9 @@ import {
   ownersTimeOf,
   roundDueTime,
   waitingIn,
+  type EscalationRecord,
+  type StoredAttempt,
 } from '../../tables/urgent-tables.js';
-import type { EscalationRecord, StoredAttempt } from '../../tables/urgent-tables.js';
 import { AlertChanges } from './alert-changes.js';
 import { dependsOn, fallThrough, isRepeat, reachAfter } from './fall-through.js';
 import type { MessageCommitBuilder } from './message-commit-builder.js';
@@ -31,8 +31,7 @@ import type {
   Verdict,
 } from './message-operations.js';
 import { nextRound } from './rounds.js';
-import { UrgentRows, without } from './urgent-rows.js';
-import type { UrgentBase } from './urgent-rows.js';
+import { UrgentRows, without, type UrgentBase } from './urgent-rows.js';
 
 /** Somebody who comes on call just before the expiry still gets this many repeats. */
 const newcomerRepeats = 5;

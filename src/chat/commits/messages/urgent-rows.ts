@@ -5,17 +5,18 @@ import type { UrgentState } from '../../../model/content/urgent.js';
 import type { Time } from '../../context/types.js';
 import { ChatError } from '../../errors/chat-error.js';
 import { urgentIn } from '../../message-log/message-content.js';
-import { historyOf, unresolvedSince, untracked } from '../../tables/alert-tables.js';
-import type { PageRecord } from '../../tables/alert-tables.js';
+import { historyOf, unresolvedSince, untracked, type PageRecord } from '../../tables/alert-tables.js';
 import type { StoredUrgent } from '../../tables/stored-content.js';
 import { tables } from '../../tables/tables.js';
-import { eventRecord, timelinePosition } from '../../tables/timeline-records.js';
-import type { StoredAction, TimelineRecord } from '../../tables/timeline-records.js';
-import { labelOf } from '../../tables/urgent-tables.js';
-import type { EscalationRecord, StoredAttempt } from '../../tables/urgent-tables.js';
+import {
+  eventRecord,
+  timelinePosition,
+  type StoredAction,
+  type TimelineRecord,
+} from '../../tables/timeline-records.js';
+import { labelOf, type EscalationRecord, type StoredAttempt } from '../../tables/urgent-tables.js';
 import type { MessageCommitBuilder } from './message-commit-builder.js';
-import { acknowledgementName } from './referenced-messages.js';
-import type { ReferencedMessages } from './referenced-messages.js';
+import { acknowledgementName, type ReferencedMessages } from './referenced-messages.js';
 
 export type UrgentBase = {
   readonly conversationId: string;

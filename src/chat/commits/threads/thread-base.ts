@@ -1,14 +1,11 @@
 import type { ReadRequest, Store } from '../../../storage/kv/store.js';
-import { readMessages } from '../../message-log/message-log.js';
-import type { StoredMessage } from '../../message-log/message-log.js';
-import { lastReplies, readableReply } from '../../message-log/reply-rows.js';
-import type { Reply } from '../../message-log/reply-rows.js';
+import { readMessages, type StoredMessage } from '../../message-log/message-log.js';
+import { lastReplies, readableReply, type Reply } from '../../message-log/reply-rows.js';
 import type { AnnotationRecord } from '../../tables/change-tables.js';
 import type { MemberRecord } from '../../tables/group-tables.js';
 import { isReadable } from '../../tables/readable-ranges.js';
 import { tables } from '../../tables/tables.js';
-import { tailLength, threadTables } from '../../tables/thread-tables.js';
-import type { ThreadRecord } from '../../tables/thread-tables.js';
+import { tailLength, threadTables, type ThreadRecord } from '../../tables/thread-tables.js';
 import { readAll } from '../../store-access/read-all.js';
 import { readRow } from '../../store-access/read-rows.js';
 

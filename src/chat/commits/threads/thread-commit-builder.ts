@@ -10,13 +10,16 @@ import { latestFirst } from '../../tables/latest-first.js';
 import { isReadable } from '../../tables/readable-ranges.js';
 import type { MessageRecord } from '../../tables/message-record.js';
 import { tables } from '../../tables/tables.js';
-import { noReplies, replyOf, tailLength, threadTables } from '../../tables/thread-tables.js';
-import type { ThreadRecord } from '../../tables/thread-tables.js';
+import {
+  noReplies,
+  replyOf,
+  tailLength,
+  threadTables,
+  type ThreadRecord,
+} from '../../tables/thread-tables.js';
 import type { Append } from '../messages/message-operations.js';
-import { blockName } from './blocked-mentions.js';
-import type { MemberMention } from './blocked-mentions.js';
-import { followName } from './thread-base.js';
-import type { ThreadBase } from './thread-base.js';
+import { blockName, type MemberMention } from './blocked-mentions.js';
+import { followName, type ThreadBase } from './thread-base.js';
 import { titleFrom } from './thread-title.js';
 
 /** Where a message stands. */

@@ -1,5 +1,4 @@
-import { InvalidArgumentError } from 'commander';
-import type { Command } from 'commander';
+import { InvalidArgumentError, type Command } from 'commander';
 import type { ChatClient } from '../../../client/chat-client.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { SignInClient } from '../../../client/login/sign-in-client.js';
@@ -9,8 +8,7 @@ import type { Account, Privacy } from '../../../client/types.js';
 import { shellWord } from '../../../platform/text/shell-word.js';
 import { zoneArgument } from '../../arguments/doubts.js';
 import { requirePurpose } from '../../arguments/link-purpose.js';
-import { partOf, withListOptions } from '../../arguments/list-options.js';
-import type { ListOptions } from '../../arguments/list-options.js';
+import { partOf, withListOptions, type ListOptions } from '../../arguments/list-options.js';
 import { eachOf } from '../../arguments/pages.js';
 import { sendTimeOf } from '../../arguments/send-time.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';

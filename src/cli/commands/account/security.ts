@@ -1,7 +1,6 @@
 import type { Command } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
-import { SecurityClient } from '../../../client/rpc/security-client.js';
-import type { Security } from '../../../client/rpc/security-client.js';
+import { SecurityClient, type Security } from '../../../client/rpc/security-client.js';
 import { iso } from '../../json/iso-time.js';
 import { localTime, table } from '../../output/lines.js';
 import { act, examples } from '../../session/command.js';

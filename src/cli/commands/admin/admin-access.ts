@@ -1,5 +1,4 @@
-import { Argument, Option } from 'commander';
-import type { Command } from 'commander';
+import { Argument, Option, type Command } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
 import { serverClock } from '../../../client/transport/server-clock.js';
 import type { ServiceInvitation, ServiceRole, ServiceSettings } from '../../../client/types.js';

@@ -1,7 +1,6 @@
 import type { Command } from 'commander';
-import type { BotCredential, BotMaker } from '../../../client/rpc/bot-admin-client.js';
 import { printable } from '../../../client/display-text/printable.js';
-import { BotAdminClient } from '../../../client/rpc/bot-admin-client.js';
+import { BotAdminClient, type BotCredential, type BotMaker } from '../../../client/rpc/bot-admin-client.js';
 import { iso } from '../../json/iso-time.js';
 import { localTime } from '../../output/lines.js';
 import { administrate, commandsOf } from '../../session/admin-session.js';

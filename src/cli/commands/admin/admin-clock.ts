@@ -1,5 +1,4 @@
-import { InvalidArgumentError } from 'commander';
-import type { Command } from 'commander';
+import { InvalidArgumentError, type Command } from 'commander';
 import { typedDate } from '../../../client/input/typed-time.js';
 import { iso } from '../../json/iso-time.js';
 import { administrate, commandsOf } from '../../session/admin-session.js';

@@ -1,9 +1,8 @@
 import type { Command } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
 import { deliveryText } from '../../../client/display-text/timeline-text.js';
-import { DrillClient, secondsToAnswer } from '../../../client/rpc/drill-client.js';
+import { DrillClient, secondsToAnswer, type DrillSchedule } from '../../../client/rpc/drill-client.js';
 import { serverClock } from '../../../client/transport/server-clock.js';
-import type { DrillSchedule } from '../../../client/rpc/drill-client.js';
 import { day } from '../../../platform/time/durations.js';
 import { duration } from '../../arguments/duration.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';

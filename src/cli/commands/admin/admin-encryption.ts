@@ -1,5 +1,4 @@
-import { Argument } from 'commander';
-import type { Command } from 'commander';
+import { Argument, type Command } from 'commander';
 import { administrate, commandsOf } from '../../session/admin-session.js';
 
 /** Adds `encryption` to `admin`. */

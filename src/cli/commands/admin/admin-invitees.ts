@@ -1,6 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { Option } from 'commander';
-import type { Command } from 'commander';
+import { Option, type Command } from 'commander';
 import { ClientError } from '../../../client/client-error.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { allPages } from '../../../client/rpc/all-pages.js';
@@ -9,12 +8,10 @@ import {
   invitationLimits,
   inviteeStates,
   isInvited,
-} from '../../../client/mail/invitation-client.js';
-import type {
-  InviteOutcome,
-  Invitee,
-  InviteeQuery,
-  SkippedEntry,
+  type InviteOutcome,
+  type Invitee,
+  type InviteeQuery,
+  type SkippedEntry,
 } from '../../../client/mail/invitation-client.js';
 import type { AddressList } from '../../../model/content/invitees.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
@@ -22,8 +19,12 @@ import { iso } from '../../json/iso-time.js';
 import { table } from '../../output/lines.js';
 import { administrate, commandsOf } from '../../session/admin-session.js';
 import { noteIgnoredColumns } from '../import/ignored-columns.js';
-import { decideStatuses, statusAdvice, statusOption } from '../import/unknown-statuses.js';
-import type { StatusOptions } from '../import/unknown-statuses.js';
+import {
+  decideStatuses,
+  statusAdvice,
+  statusOption,
+  type StatusOptions,
+} from '../import/unknown-statuses.js';
 import { groupReference } from './admin-setup.js';
 
 type InviteOptions = StatusOptions & {

@@ -1,5 +1,4 @@
-import { Argument } from 'commander';
-import type { Command } from 'commander';
+import { Argument, type Command } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
 import { PasswordResetClient } from '../../../client/mail/password-reset-client.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';

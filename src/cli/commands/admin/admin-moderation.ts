@@ -1,5 +1,4 @@
-import { Argument } from 'commander';
-import type { Command } from 'commander';
+import { Argument, type Command } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
 import { countFrom1 } from '../../arguments/whole-number.js';
 import { managedAccountJson } from '../../json/admin-json.js';

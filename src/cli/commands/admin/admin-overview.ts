@@ -1,7 +1,11 @@
 import type { Command } from 'commander';
 import { ClientError } from '../../../client/client-error.js';
-import { overviewChecks, stepManuals, verdictOf } from '../../../client/display-text/overview-checks.js';
-import type { OverviewCheck } from '../../../client/display-text/overview-checks.js';
+import {
+  overviewChecks,
+  stepManuals,
+  verdictOf,
+  type OverviewCheck,
+} from '../../../client/display-text/overview-checks.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { unless } from '../../../client/async/unless.js';
 import { OverviewClient } from '../../../client/rpc/overview-client.js';

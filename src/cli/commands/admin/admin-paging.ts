@@ -1,7 +1,11 @@
 import type { Command } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
-import { ContactClient } from '../../../client/rpc/contact-client.js';
-import type { PagingStatus, PagingUpdate, ProviderState } from '../../../client/rpc/contact-client.js';
+import {
+  ContactClient,
+  type PagingStatus,
+  type PagingUpdate,
+  type ProviderState,
+} from '../../../client/rpc/contact-client.js';
 import { countFrom1 } from '../../arguments/whole-number.js';
 import { snakeCase } from '../../json/content-json.js';
 import { iso } from '../../json/iso-time.js';

@@ -1,7 +1,6 @@
 import type { Command } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
-import { ScimClient } from '../../../client/rpc/scim-client.js';
-import type { ScimOverview } from '../../../client/rpc/scim-client.js';
+import { ScimClient, type ScimOverview } from '../../../client/rpc/scim-client.js';
 import { programName } from '../../../platform/text/program-name.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { localTime, table } from '../../output/lines.js';

@@ -1,13 +1,14 @@
-import { Code, ConnectError, createClient } from '@connectrpc/connect';
-import type { Transport } from '@connectrpc/connect';
+import { Code, ConnectError, createClient, type Transport } from '@connectrpc/connect';
 import type { Command } from 'commander';
-import { SecretService } from '../../../api/holdfast/internal/v1/secret_pb.js';
-import type { RotateSecretsResponse, SecretItem } from '../../../api/holdfast/internal/v1/secret_pb.js';
+import {
+  SecretService,
+  type RotateSecretsResponse,
+  type SecretItem,
+} from '../../../api/holdfast/internal/v1/secret_pb.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import type { Output } from '../../output/output.js';
-import { commandsOf } from '../../session/admin-session.js';
-import type { ServerOptions } from '../../session/admin-session.js';
+import { commandsOf, type ServerOptions } from '../../session/admin-session.js';
 import { act } from '../../session/command.js';
 import { askYesOrNo, canAsk } from '../../session/confirmation.js';
 import { withOperatorSocket } from '../../session/operator-service.js';

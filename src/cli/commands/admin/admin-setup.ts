@@ -1,5 +1,4 @@
-import { Option } from 'commander';
-import type { Command } from 'commander';
+import { Option, type Command } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
 import type { DefaultGroup, Layout } from '../../../client/types.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';

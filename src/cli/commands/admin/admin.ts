@@ -1,12 +1,10 @@
-import { Argument, Option } from 'commander';
-import type { Command } from 'commander';
+import { Argument, Option, type Command } from 'commander';
 import { isBot } from '../../../client/display-text/people-text.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { BotAdminClient } from '../../../client/rpc/bot-admin-client.js';
 import type { ManagedAccount, ServiceRole } from '../../../client/types.js';
 import { shellWord } from '../../../platform/text/shell-word.js';
-import { partOf, withListOptions } from '../../arguments/list-options.js';
-import type { ListOptions } from '../../arguments/list-options.js';
+import { partOf, withListOptions, type ListOptions } from '../../arguments/list-options.js';
 import { collect } from '../../arguments/pages.js';
 import { managedAccountJson } from '../../json/admin-json.js';
 import { table } from '../../output/lines.js';

@@ -1,6 +1,5 @@
 import { printable } from '../../../client/display-text/printable.js';
-import { shortTokenId } from '../../../client/rpc/bot-client.js';
-import type { Bot, BotToken, Hook } from '../../../client/rpc/bot-client.js';
+import { shortTokenId, type Bot, type BotToken, type Hook } from '../../../client/rpc/bot-client.js';
 import { localTime, table } from '../../output/lines.js';
 
 // Bots for people and for programs.

@@ -1,14 +1,17 @@
 import { readFile } from 'node:fs/promises';
-import { InvalidArgumentError, Option } from 'commander';
-import type { Command } from 'commander';
+import { InvalidArgumentError, Option, type Command } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
-import { BotClient, botReaches, botScopes, hookEvents, unmarked } from '../../../client/rpc/bot-client.js';
-import type {
-  BotReach,
-  BotScope,
-  HookEvent,
-  HookSettings,
-  CreatedToken,
+import {
+  BotClient,
+  botReaches,
+  botScopes,
+  hookEvents,
+  unmarked,
+  type BotReach,
+  type BotScope,
+  type HookEvent,
+  type HookSettings,
+  type CreatedToken,
 } from '../../../client/rpc/bot-client.js';
 import { InteractionClient } from '../../../client/rpc/interaction-client.js';
 import { groupFrom, groupHelp } from '../../arguments/group-argument.js';

@@ -1,5 +1,4 @@
-import { Argument } from 'commander';
-import type { Command } from 'commander';
+import { Argument, type Command } from 'commander';
 import type { GlobalOptions } from '../../arguments/global-options.js';
 import { jsonLine } from '../../errors/json-line.js';
 import { examples, wantsJson } from '../../session/command.js';

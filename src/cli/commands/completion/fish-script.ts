@@ -1,6 +1,5 @@
 import { programName } from '../../../platform/text/program-name.js';
-import { allNodes } from './command-tree.js';
-import type { CommandNode, Kind } from './command-tree.js';
+import { allNodes, type CommandNode, type Kind } from './command-tree.js';
 
 /** A script for fish 3 and later. */
 export function fishScript(root: CommandNode): string {

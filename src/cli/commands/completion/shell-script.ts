@@ -1,5 +1,4 @@
-import { allNodes } from './command-tree.js';
-import type { CommandNode, Kind } from './command-tree.js';
+import { allNodes, type CommandNode, type Kind } from './command-tree.js';
 
 // Common parts of the scripts for bash and zsh, which both understand the same `case` statements.
 

@@ -1,6 +1,5 @@
 import { programName } from '../../../platform/text/program-name.js';
-import { allNodes } from './command-tree.js';
-import type { CommandNode } from './command-tree.js';
+import { allNodes, type CommandNode } from './command-tree.js';
 import { askProgram, kindWord, pathPattern, quoted, valueCases } from './shell-script.js';
 
 /** A script for zsh 5 and later. */

@@ -1,5 +1,4 @@
-import { Option } from 'commander';
-import type { Command } from 'commander';
+import { Option, type Command } from 'commander';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import type { SourceOptions } from '../../files/backup-source.js';
 import { act, examples } from '../../session/command.js';

@@ -4,9 +4,8 @@ import { readFile, runOnFile, sizeOf } from '../../files/data-file-task.js';
 import { describeCounts, loadTransfer, runExport } from '../../files/run-export.js';
 import { act, examples } from '../../session/command.js';
 import type { CliSession } from '../../session/session.js';
-import { withImportOptions } from '../import/import-options.js';
+import { withImportOptions, type ImportOptions } from '../import/import-options.js';
 import { importHistory } from '../import/import-history.js';
-import type { ImportOptions } from '../import/import-options.js';
 
 type NodeOption = { readonly nodeId?: string };
 

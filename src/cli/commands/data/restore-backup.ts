@@ -1,6 +1,5 @@
 import type { RestoreOutcome, RestoreRequest } from '../../../operations/backup/restore-data.js';
-import { withBackupSource } from '../../files/backup-source.js';
-import type { SourceOptions } from '../../files/backup-source.js';
+import { withBackupSource, type SourceOptions } from '../../files/backup-source.js';
 import { runOnFile } from '../../files/data-file-task.js';
 import type { CliSession } from '../../session/session.js';
 import { describe, lacks, loadBackup, missingJson, noteMissing, sourceName, warn } from './backup-report.js';

@@ -11,8 +11,7 @@ import { localTime, table } from '../../output/lines.js';
 import { confirm } from '../../session/confirmation.js';
 import type { CliSession } from '../../session/session.js';
 import { addApprovalCommands } from './approval.js';
-import { commandsOf, withKeys } from './encryption-action.js';
-import type { EncryptionUser } from './encryption-action.js';
+import { commandsOf, withKeys, type EncryptionUser } from './encryption-action.js';
 import { addTrustCommands } from './trust.js';
 
 type Confirmed = { readonly yes?: boolean };

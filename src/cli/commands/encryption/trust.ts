@@ -12,8 +12,7 @@ import { table } from '../../output/lines.js';
 import { act } from '../../session/command.js';
 import { askYesOrNo, canAsk, confirm } from '../../session/confirmation.js';
 import type { CliSession } from '../../session/session.js';
-import { commandsOf, withKeys } from './encryption-action.js';
-import type { EncryptionUser } from './encryption-action.js';
+import { commandsOf, withKeys, type EncryptionUser } from './encryption-action.js';
 
 type KeyOption = { readonly key?: string };
 

@@ -1,11 +1,14 @@
 // The options and the output that a channel's policy and a shared policy have in common.
-import { InvalidArgumentError } from 'commander';
-import type { Command } from 'commander';
+import { InvalidArgumentError, type Command } from 'commander';
 import type { ChatClient } from '../../../client/chat-client.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { TeamClient } from '../../../client/rpc/team-client.js';
-import { urgentLimits } from '../../../client/rpc/urgent-client.js';
-import type { EscalationRules, EscalationStep, PolicyReach } from '../../../client/rpc/urgent-client.js';
+import {
+  urgentLimits,
+  type EscalationRules,
+  type EscalationStep,
+  type PolicyReach,
+} from '../../../client/rpc/urgent-client.js';
 import { seconds, secondsText } from '../../arguments/duration.js';
 import { formatStep, parseStep, separateTeams } from '../../arguments/escalation-step.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';

@@ -1,16 +1,25 @@
-import { Option } from 'commander';
-import type { Command } from 'commander';
+import { Option, type Command } from 'commander';
 import { ClientError } from '../../../client/client-error.js';
 import { printable } from '../../../client/display-text/printable.js';
-import { UrgentClient } from '../../../client/rpc/urgent-client.js';
-import type { EscalationPolicy, PolicyReach, UrgentSenders } from '../../../client/rpc/urgent-client.js';
+import {
+  UrgentClient,
+  type EscalationPolicy,
+  type PolicyReach,
+  type UrgentSenders,
+} from '../../../client/rpc/urgent-client.js';
 import { groupFrom, groupHelp } from '../../arguments/group-argument.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { table } from '../../output/lines.js';
 import { reachLines } from '../../output/reach-lines.js';
 import { act, examples } from '../../session/command.js';
-import { changedRules, ruleOptions, ruleRows, rulesJson, withRuleOptions } from './escalation-rules.js';
-import type { RuleOptions } from './escalation-rules.js';
+import {
+  changedRules,
+  ruleOptions,
+  ruleRows,
+  rulesJson,
+  withRuleOptions,
+  type RuleOptions,
+} from './escalation-rules.js';
 import { requireSharedPolicy } from './shared-policies.js';
 
 type PolicyOptions = RuleOptions & {

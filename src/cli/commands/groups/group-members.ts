@@ -1,5 +1,4 @@
-import { Argument } from 'commander';
-import type { Command } from 'commander';
+import { Argument, type Command } from 'commander';
 import type { ChatClient } from '../../../client/chat-client.js';
 import { ClientError } from '../../../client/client-error.js';
 import { roleTexts } from '../../../client/display-text/people-text.js';
@@ -12,8 +11,7 @@ import type { Conversation, JoinTarget, MemberRole } from '../../../client/types
 import { shellWord } from '../../../platform/text/shell-word.js';
 import { groupFrom, groupHelp, nameOf } from '../../arguments/group-argument.js';
 import { requirePurpose } from '../../arguments/link-purpose.js';
-import { partOf, withListOptions } from '../../arguments/list-options.js';
-import type { ListOptions } from '../../arguments/list-options.js';
+import { partOf, withListOptions, type ListOptions } from '../../arguments/list-options.js';
 import { collect } from '../../arguments/pages.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { conversationJson } from '../../json/chat-json.js';

@@ -1,5 +1,4 @@
-import { Option } from 'commander';
-import type { Command } from 'commander';
+import { Option, type Command } from 'commander';
 import { createEncryptedChannel } from '../../../client-node/node-encryption.js';
 import { membersText, roleTexts } from '../../../client/display-text/people-text.js';
 import { printable } from '../../../client/display-text/printable.js';
@@ -18,8 +17,7 @@ import type {
 import { isEncrypted, isEncryptedDirect } from '../../../model/content/encryption.js';
 import { shellWord } from '../../../platform/text/shell-word.js';
 import { groupFrom, groupHelp, nameOf } from '../../arguments/group-argument.js';
-import { partOf, withListOptions } from '../../arguments/list-options.js';
-import type { ListOptions } from '../../arguments/list-options.js';
+import { partOf, withListOptions, type ListOptions } from '../../arguments/list-options.js';
 import { eachOf } from '../../arguments/pages.js';
 import { shownName } from '../../arguments/target.js';
 import { usernamesIn } from '../../arguments/typed-people.js';

@@ -1,7 +1,6 @@
 import type { Command } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
-import { UrgentClient, defaultPolicy } from '../../../client/rpc/urgent-client.js';
-import type { SharedPolicy } from '../../../client/rpc/urgent-client.js';
+import { UrgentClient, defaultPolicy, type SharedPolicy } from '../../../client/rpc/urgent-client.js';
 import { formatStep } from '../../arguments/escalation-step.js';
 import { usernamesIn } from '../../arguments/typed-people.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
@@ -9,8 +8,7 @@ import { table } from '../../output/lines.js';
 import { act, examples } from '../../session/command.js';
 import { confirm } from '../../session/confirmation.js';
 import type { CliSession } from '../../session/session.js';
-import { changedRules, ruleRows, rulesJson, withRuleOptions } from './escalation-rules.js';
-import type { RuleOptions } from './escalation-rules.js';
+import { changedRules, ruleRows, rulesJson, withRuleOptions, type RuleOptions } from './escalation-rules.js';
 
 type SetOptions = RuleOptions & { readonly owners?: string };
 

@@ -1,13 +1,11 @@
 import type { Command } from 'commander';
 import { membersText } from '../../../client/display-text/people-text.js';
 import { printable } from '../../../client/display-text/printable.js';
-import { TeamClient } from '../../../client/rpc/team-client.js';
-import type { Team } from '../../../client/rpc/team-client.js';
+import { TeamClient, type Team } from '../../../client/rpc/team-client.js';
 import { withoutAt } from '../../arguments/typed-people.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { table } from '../../output/lines.js';
-import { asAdministrator, withServerOptions } from '../../session/admin-session.js';
-import type { ServerOptions } from '../../session/admin-session.js';
+import { asAdministrator, withServerOptions, type ServerOptions } from '../../session/admin-session.js';
 import { act, examples } from '../../session/command.js';
 import { confirm } from '../../session/confirmation.js';
 import type { CliSession } from '../../session/session.js';

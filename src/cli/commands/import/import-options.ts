@@ -1,5 +1,4 @@
-import { InvalidArgumentError } from 'commander';
-import type { Command } from 'commander';
+import { InvalidArgumentError, type Command } from 'commander';
 import type { ServerOptions } from '../../session/admin-session.js';
 
 export type ImportOptions = ServerOptions & {

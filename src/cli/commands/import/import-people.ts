@@ -14,15 +14,13 @@ import { iso } from '../../json/iso-time.js';
 import { localTime } from '../../output/lines.js';
 import type { Output } from '../../output/output.js';
 import { ProgressLine } from '../../output/progress-line.js';
-import { administrate, commandsOf } from '../../session/admin-session.js';
-import type { Administrator } from '../../session/admin-session.js';
+import { administrate, commandsOf, type Administrator } from '../../session/admin-session.js';
 import { noteIgnoredColumns } from './ignored-columns.js';
 import { renewLinks, withoutPassword } from './password-links.js';
 import type { AccountList, ListedPerson } from './people-table.js';
 import { serviceRoles } from './service-roles.js';
 import { storeAddresses } from './store-addresses.js';
-import { decideStatuses, statusAdvice, statusOption } from './unknown-statuses.js';
-import type { StatusOptions } from './unknown-statuses.js';
+import { decideStatuses, statusAdvice, statusOption, type StatusOptions } from './unknown-statuses.js';
 
 /** Far above what one organisation brings at once. */
 const most = { bytes: 5_000_000, people: 20_000 };

@@ -3,8 +3,12 @@ import type { ConversationReport, ImportReport } from '../../../data/importers/i
 import type { PlannedPerson } from '../../../data/importers/people-plan.js';
 import { personRemarks, totalOf, totalsOf } from '../../../data/importers/report-summary.js';
 import { whyOmitted } from '../../../data/importers/source/omissions.js';
-import { countedKinds, whyConversationLeftOut, whyLeftOut } from '../../../data/importers/tally.js';
-import type { Count } from '../../../data/importers/tally.js';
+import {
+  countedKinds,
+  whyConversationLeftOut,
+  whyLeftOut,
+  type Count,
+} from '../../../data/importers/tally.js';
 import { amount } from '../../../platform/text/amount.js';
 import { table } from '../../output/lines.js';
 import type { Output } from '../../output/output.js';

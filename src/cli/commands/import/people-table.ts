@@ -1,8 +1,11 @@
 import { usernamesFrom } from '../../../features/identity/single-sign-on/identities/usernames-from.js';
 import { TableError, listText } from '../../../platform/people-list/list-text.js';
 import { usernameTitles } from '../../../platform/people-list/people-columns.js';
-import { readPeopleTable } from '../../../platform/people-list/people-table.js';
-import type { PeopleTable, PersonRow } from '../../../platform/people-list/people-table.js';
+import {
+  readPeopleTable,
+  type PeopleTable,
+  type PersonRow,
+} from '../../../platform/people-list/people-table.js';
 
 /** An account to create. */
 export type ListedPerson = Pick<PersonRow, 'line' | 'username' | 'displayName' | 'role' | 'password'> &

@@ -1,12 +1,10 @@
 import { printable } from '../../../client/display-text/printable.js';
 import { ImportClient } from '../../../client/rpc/import-client.js';
 import { DownloadError, slackFiles } from '../../../data/importers/file-transfer.js';
-import { hasUnmatched, importHistory } from '../../../data/importers/import-history.js';
-import type { ImportReport } from '../../../data/importers/import-history.js';
+import { hasUnmatched, importHistory, type ImportReport } from '../../../data/importers/import-history.js';
 import { SpoolError } from '../../../data/importers/message-spool.js';
 import { PlanError, isUndecided } from '../../../data/importers/people-plan.js';
-import { readSource } from '../../../data/importers/read-source.js';
-import type { ReadSource } from '../../../data/importers/read-source.js';
+import { readSource, type ReadSource } from '../../../data/importers/read-source.js';
 import { totalOf } from '../../../data/importers/report-summary.js';
 import { SourceError } from '../../../data/importers/source/source-error.js';
 import type { SourceKind } from '../../../data/importers/source/source-kind.js';

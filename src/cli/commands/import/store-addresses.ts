@@ -1,7 +1,10 @@
 import { ClientError } from '../../../client/client-error.js';
 import { printable } from '../../../client/display-text/printable.js';
-import { invitationLimits, isInvited } from '../../../client/mail/invitation-client.js';
-import type { InvitationClient } from '../../../client/mail/invitation-client.js';
+import {
+  invitationLimits,
+  isInvited,
+  type InvitationClient,
+} from '../../../client/mail/invitation-client.js';
 import type { Output } from '../../output/output.js';
 import type { ListedPerson } from './people-table.js';
 

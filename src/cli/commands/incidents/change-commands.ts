@@ -28,8 +28,8 @@ import {
   severityOption,
   statusOption,
   withId,
+  type Repeatable,
 } from './incident-arguments.js';
-import type { Repeatable } from './incident-arguments.js';
 import { incidentJson, nameOf } from './incident-output.js';
 
 type Changes = Repeatable & { readonly status?: IncidentStatus; readonly severity?: IncidentSeverity };

@@ -1,5 +1,4 @@
-import { InvalidArgumentError, Option } from 'commander';
-import type { Command } from 'commander';
+import { InvalidArgumentError, Option, type Command } from 'commander';
 import type { ChatClient } from '../../../client/chat-client.js';
 import { ClientError } from '../../../client/client-error.js';
 import { printable } from '../../../client/display-text/printable.js';
@@ -8,8 +7,9 @@ import {
   PartlyDone,
   incidentSeverities,
   incidentStatuses,
+  type AlertReference,
+  type Incident,
 } from '../../../client/incidents/incident-client.js';
-import type { AlertReference, Incident } from '../../../client/incidents/incident-client.js';
 import { groupName } from '../../../client/rules/conversation-names.js';
 import { shellWord } from '../../../platform/text/shell-word.js';
 import { seqFrom } from '../../arguments/message-number.js';

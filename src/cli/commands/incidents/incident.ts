@@ -1,9 +1,7 @@
 import type { Command } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
-import { IncidentClient } from '../../../client/incidents/incident-client.js';
-import type { IncidentSeverity } from '../../../client/incidents/incident-client.js';
-import { partOf, withListOptions } from '../../arguments/list-options.js';
-import type { ListOptions } from '../../arguments/list-options.js';
+import { IncidentClient, type IncidentSeverity } from '../../../client/incidents/incident-client.js';
+import { partOf, withListOptions, type ListOptions } from '../../arguments/list-options.js';
 import { collect } from '../../arguments/pages.js';
 import { usernamesIn } from '../../arguments/typed-people.js';
 import { table } from '../../output/lines.js';
@@ -19,8 +17,8 @@ import {
   repeatably,
   severityOption,
   withId,
+  type Repeatable,
 } from './incident-arguments.js';
-import type { Repeatable } from './incident-arguments.js';
 import { columnsOf, detailsJson, detailsText, incidentJson, nameOf } from './incident-output.js';
 
 type DeclareOptions = Repeatable & {

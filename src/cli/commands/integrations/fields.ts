@@ -1,8 +1,6 @@
-import { Option } from 'commander';
-import type { Command } from 'commander';
+import { Option, type Command } from 'commander';
 import { typedList } from '../../../client/input/typed-list.js';
-import { noJsonFields } from '../../../client/integrations/integration-client.js';
-import type { JsonFields } from '../../../client/integrations/integration-client.js';
+import { noJsonFields, type JsonFields } from '../../../client/integrations/integration-client.js';
 import { integrationJson } from '../../json/integration-json.js';
 import { shortened } from '../../output/lines.js';
 import { examples } from '../../session/command.js';

@@ -1,8 +1,7 @@
 import type { Command } from 'commander';
 import { unmarked } from '../../../client/display-text/people-text.js';
 import { printable } from '../../../client/display-text/printable.js';
-import { IntegrationClient } from '../../../client/integrations/integration-client.js';
-import type { Integration } from '../../../client/integrations/integration-client.js';
+import { IntegrationClient, type Integration } from '../../../client/integrations/integration-client.js';
 import { groupFrom, groupHelp } from '../../arguments/group-argument.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { act } from '../../session/command.js';

@@ -1,8 +1,7 @@
 // A rule as people type it: conditions, then an action, such as `warning,info env=staging off-hours post`.
 import { InvalidArgumentError } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
-import { alertSeverities } from '../../../model/content/integrations.js';
-import type { AlertRule, LabelCondition } from '../../../model/content/integrations.js';
+import { alertSeverities, type AlertRule, type LabelCondition } from '../../../model/content/integrations.js';
 import { seconds } from '../../arguments/duration.js';
 import { durationText } from '../on-call/layer-options.js';
 

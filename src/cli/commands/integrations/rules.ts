@@ -1,5 +1,4 @@
-import { Option } from 'commander';
-import type { Command } from 'commander';
+import { Option, type Command } from 'commander';
 import type { AlertRule, AlertRules } from '../../../client/integrations/integration-client.js';
 import { usesWorkingHours } from '../../../client/integrations/integration-facts.js';
 import type { WeeklyWindow } from '../../../model/content/on-call.js';

@@ -1,5 +1,4 @@
-import { Option } from 'commander';
-import type { Command } from 'commander';
+import { Option, type Command } from 'commander';
 import type { SavedSession } from '../../../client/types.js';
 import { errorMessage } from '../../../platform/text/error-message.js';
 import { programName } from '../../../platform/text/program-name.js';

@@ -1,5 +1,4 @@
-import { Option } from 'commander';
-import type { Command } from 'commander';
+import { Option, type Command } from 'commander';
 import { StreamFile } from '../../../client-node/stream-file.js';
 import type { ChatClient } from '../../../client/chat-client.js';
 import { messageStateText } from '../../../client/display-text/message-state-text.js';

@@ -1,15 +1,12 @@
-import { Option } from 'commander';
-import type { Command } from 'commander';
+import { Option, type Command } from 'commander';
 import type { ChatClient } from '../../../client/chat-client.js';
 import { printable } from '../../../client/display-text/printable.js';
 import type { Message } from '../../../client/types.js';
-import { pollLimits } from '../../../model/content/content.js';
-import type { Poll, PollInput } from '../../../model/content/content.js';
+import { pollLimits, type Poll, type PollInput } from '../../../model/content/content.js';
 import { fallbackText } from '../../../model/content/fallback.js';
 import { numberHelp, seqFrom } from '../../arguments/message-number.js';
 import { collect } from '../../arguments/pages.js';
-import { findOption } from '../../arguments/poll-option.js';
-import type { OptionNaming } from '../../arguments/poll-option.js';
+import { findOption, type OptionNaming } from '../../arguments/poll-option.js';
 import { conversationOf, outboxTarget, whoHelp } from '../../arguments/target.js';
 import { countFrom1 } from '../../arguments/whole-number.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';

@@ -1,15 +1,12 @@
-import { Option } from 'commander';
-import type { Command } from 'commander';
+import { Option, type Command } from 'commander';
 import type { ChatClient } from '../../../client/chat-client.js';
 import { receiptsNote } from '../../../client/display-text/readers-text.js';
 import type { Message, Target } from '../../../client/types.js';
 import { isUnreadable } from '../../../model/content/encryption.js';
 import { shellWord } from '../../../platform/text/shell-word.js';
-import { partOf } from '../../arguments/list-options.js';
-import type { ListOptions } from '../../arguments/list-options.js';
+import { partOf, type ListOptions } from '../../arguments/list-options.js';
 import { collect, eachOf } from '../../arguments/pages.js';
-import { findReadableTarget } from '../../arguments/readable-target.js';
-import type { ReadableTarget } from '../../arguments/readable-target.js';
+import { findReadableTarget, type ReadableTarget } from '../../arguments/readable-target.js';
 import { shownKinds } from '../../arguments/shown-kinds.js';
 import { encryptedHelp, quotesHint, whoHelp } from '../../arguments/target.js';
 import { countFrom1, wholeNumber } from '../../arguments/whole-number.js';

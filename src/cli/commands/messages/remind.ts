@@ -1,7 +1,6 @@
 import type { Command } from 'commander';
 import { reminderText } from '../../../client/display-text/reminder-text.js';
-import { ReminderClient } from '../../../client/rpc/reminder-client.js';
-import type { ReminderRequest } from '../../../client/rpc/reminder-client.js';
+import { ReminderClient, type ReminderRequest } from '../../../client/rpc/reminder-client.js';
 import { serverClock } from '../../../client/transport/server-clock.js';
 import { conversationOf, whoHelp } from '../../arguments/target.js';
 import { countFrom1 } from '../../arguments/whole-number.js';

@@ -1,8 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import type { Command } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
-import { ScheduledClient } from '../../../client/rpc/scheduled-client.js';
-import type { ScheduledMessage } from '../../../client/rpc/scheduled-client.js';
+import { ScheduledClient, type ScheduledMessage } from '../../../client/rpc/scheduled-client.js';
 import { serverClock } from '../../../client/transport/server-clock.js';
 import { findTarget, shownName, whoHelp } from '../../arguments/target.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';

@@ -1,5 +1,4 @@
-import { Option } from 'commander';
-import type { Command } from 'commander';
+import { Option, type Command } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
 import { clientIdPattern } from '../../../client/rules/limits.js';
 import { seconds } from '../../arguments/duration.js';
@@ -11,12 +10,10 @@ import { howToBe } from '../../output/output.js';
 import { sentLine } from '../../output/lines.js';
 import { act, examples } from '../../session/command.js';
 import { textToSend } from '../../session/text-input.js';
-import { checkFiles, copyFiles } from './files-to-send.js';
-import type { FileOptions } from './files-to-send.js';
+import { checkFiles, copyFiles, type FileOptions } from './files-to-send.js';
 import { confirmMentionOfAll, tellUnmentioned } from './mention-notes.js';
 import { sendOwn } from './own-message.js';
-import { awaitAcknowledgement, printSentUrgent, urgentContent } from './urgent-send.js';
-import type { UrgentOptions } from './urgent-send.js';
+import { awaitAcknowledgement, printSentUrgent, urgentContent, type UrgentOptions } from './urgent-send.js';
 
 type SendOptions = FileOptions &
   UrgentOptions & {

@@ -1,5 +1,4 @@
-import { Option } from 'commander';
-import type { Command } from 'commander';
+import { Option, type Command } from 'commander';
 import type { ChatClient } from '../../../client/chat-client.js';
 import { ClientError } from '../../../client/client-error.js';
 import { messageStateNote } from '../../../client/display-text/message-state-text.js';
@@ -10,8 +9,7 @@ import type { ThreadName } from '../../../client/rpc/thread-client.js';
 import type { ListedThread, Message } from '../../../client/types.js';
 import { shellWord } from '../../../platform/text/shell-word.js';
 import { groupFrom, groupHelp } from '../../arguments/group-argument.js';
-import { partOf, withListOptions } from '../../arguments/list-options.js';
-import type { ListOptions } from '../../arguments/list-options.js';
+import { partOf, withListOptions, type ListOptions } from '../../arguments/list-options.js';
 import { collect, eachOf } from '../../arguments/pages.js';
 import { conversationOf, parseTarget, whoHelp } from '../../arguments/target.js';
 import { countFrom1, wholeNumber } from '../../arguments/whole-number.js';

@@ -1,5 +1,4 @@
-import { Option } from 'commander';
-import type { Command } from 'commander';
+import { Option, type Command } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
 import type { TranscriptFormat } from '../../../client/transcript/formats.js';
 import { bound } from '../../arguments/period-bound.js';

@@ -2,10 +2,13 @@ import type { Command } from 'commander';
 import { urgentSummary } from '../../../client-node/urgent-text.js';
 import type { ChatClient } from '../../../client/chat-client.js';
 import { printable } from '../../../client/display-text/printable.js';
-import { UrgentClient } from '../../../client/rpc/urgent-client.js';
-import type { AlertStatistics, Urgent, UrgentAlert } from '../../../client/rpc/urgent-client.js';
-import { partOf, withListOptions } from '../../arguments/list-options.js';
-import type { ListOptions } from '../../arguments/list-options.js';
+import {
+  UrgentClient,
+  type AlertStatistics,
+  type Urgent,
+  type UrgentAlert,
+} from '../../../client/rpc/urgent-client.js';
+import { partOf, withListOptions, type ListOptions } from '../../arguments/list-options.js';
 import { collect } from '../../arguments/pages.js';
 import { bound } from '../../arguments/period-bound.js';
 import { conversationOf, whoHelp } from '../../arguments/target.js';

@@ -1,8 +1,7 @@
 import type { Command } from 'commander';
 import { recipientLine, timelineLines, urgentSummary } from '../../../client-node/urgent-text.js';
 import { printable } from '../../../client/display-text/printable.js';
-import { UrgentClient } from '../../../client/rpc/urgent-client.js';
-import type { UrgentTarget } from '../../../client/rpc/urgent-client.js';
+import { UrgentClient, type UrgentTarget } from '../../../client/rpc/urgent-client.js';
 import { seconds } from '../../arguments/duration.js';
 import { numberHelp, seqFrom } from '../../arguments/message-number.js';
 import { conversationOf, whoHelp } from '../../arguments/target.js';

@@ -1,8 +1,10 @@
-import { Option } from 'commander';
-import type { Command } from 'commander';
+import { Option, type Command } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
-import { MonitorClient } from '../../../client/rpc/monitor-client.js';
-import type { HeartbeatMonitor, HeartbeatProblem } from '../../../client/rpc/monitor-client.js';
+import {
+  MonitorClient,
+  type HeartbeatMonitor,
+  type HeartbeatProblem,
+} from '../../../client/rpc/monitor-client.js';
 import { zoneArgument } from '../../arguments/doubts.js';
 import { seconds } from '../../arguments/duration.js';
 import { groupFrom, groupHelp } from '../../arguments/group-argument.js';

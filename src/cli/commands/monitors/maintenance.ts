@@ -1,5 +1,4 @@
-import { Option } from 'commander';
-import type { Command } from 'commander';
+import { Option, type Command } from 'commander';
 import { unmarked } from '../../../client/display-text/people-text.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { typedDuration } from '../../../client/input/typed-duration.js';

@@ -1,15 +1,16 @@
-import { Argument, Option } from 'commander';
-import type { Command } from 'commander';
+import { Argument, Option, type Command } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
 import { deliveryText } from '../../../client/display-text/timeline-text.js';
 import { ambiguityError } from '../../../client/input/typed-duration.js';
-import { ContactClient, contactAddress, contactKinds } from '../../../client/rpc/contact-client.js';
-import type {
-  ContactKind,
-  ContactMethod,
-  ContactState,
-  Contacts,
-  ProviderState,
+import {
+  ContactClient,
+  contactAddress,
+  contactKinds,
+  type ContactKind,
+  type ContactMethod,
+  type ContactState,
+  type Contacts,
+  type ProviderState,
 } from '../../../client/rpc/contact-client.js';
 import { seconds, secondsText } from '../../arguments/duration.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';

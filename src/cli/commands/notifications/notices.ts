@@ -1,7 +1,6 @@
 import type { Command } from 'commander';
 import { noticeText } from '../../../client/display-text/notice-text.js';
-import { NoticeClient } from '../../../client/rpc/notice-client.js';
-import type { Notice } from '../../../client/rpc/notice-client.js';
+import { NoticeClient, type Notice } from '../../../client/rpc/notice-client.js';
 import { messageJson } from '../../json/chat-json.js';
 import { iso } from '../../json/iso-time.js';
 import { localTime, shortened, table } from '../../output/lines.js';

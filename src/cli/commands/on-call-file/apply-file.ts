@@ -12,8 +12,7 @@ import { planChannels } from './plan-channels.js';
 import { namesIn, planPolicies } from './plan-policies.js';
 import { planSchedules } from './plan-schedules.js';
 import { planTeams } from './plan-teams.js';
-import { Plan } from './plan.js';
-import type { ApplyOptions, Change, Progress } from './plan.js';
+import { Plan, type ApplyOptions, type Change, type Progress } from './plan.js';
 import type { SourceFile } from './source-file.js';
 import type { Workspace } from './workspace.js';
 

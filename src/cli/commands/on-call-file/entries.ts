@@ -2,17 +2,16 @@
 import type { AlertRules, JsonFields } from '../../../model/content/integrations.js';
 import type { HeartbeatSettings } from '../../../model/content/monitors.js';
 import type { Layer, NewOverride, PlannedChange } from '../../../model/content/on-call.js';
-import { defaultPolicy } from '../../../model/content/urgent.js';
-import type { EscalationPolicy, EscalationRules } from '../../../model/content/urgent.js';
+import { defaultPolicy, type EscalationPolicy, type EscalationRules } from '../../../model/content/urgent.js';
 import { formatRule } from '../integrations/rule-text.js';
-import { vacantTurn } from './file-schema.js';
-import type {
-  IntegrationEntry,
-  LayerEntry,
-  MonitorEntry,
-  OverrideEntry,
-  PolicyEntry,
-  ScheduleEntry,
+import {
+  vacantTurn,
+  type IntegrationEntry,
+  type LayerEntry,
+  type MonitorEntry,
+  type OverrideEntry,
+  type PolicyEntry,
+  type ScheduleEntry,
 } from './file-schema.js';
 import { hoursTexts, lengthText, timeText } from './file-texts.js';
 

@@ -12,8 +12,7 @@ import {
   policyEntry,
   sortedNames,
 } from './entries.js';
-import { fileVersion } from './file-schema.js';
-import type { ChannelEntry, OnCallFile, ScheduleEntry } from './file-schema.js';
+import { fileVersion, type ChannelEntry, type OnCallFile, type ScheduleEntry } from './file-schema.js';
 import type { SavedChannel, SavedSchedule, Setup } from './workspace.js';
 
 /** The same setup always gives the same file. `notes`: what is left out. */

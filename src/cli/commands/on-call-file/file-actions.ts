@@ -1,6 +1,5 @@
 // Loaded on demand, because the YAML and date libraries would slow down the start of every command.
-import { open } from 'node:fs/promises';
-import type { FileHandle } from 'node:fs/promises';
+import { open, type FileHandle } from 'node:fs/promises';
 import { ClientError } from '../../../client/client-error.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { publicUrlOf } from '../../../client/rpc/service-info.js';

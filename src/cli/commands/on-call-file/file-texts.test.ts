@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { minutesPerDay, minutesPerWeek } from '../../../model/content/on-call.js';
-import type { WeeklyWindow } from '../../../model/content/on-call.js';
+import { minutesPerDay, minutesPerWeek, type WeeklyWindow } from '../../../model/content/on-call.js';
 import { restrictions } from '../on-call/layer-options.js';
 import { ZonedTimes } from '../on-call/zoned-time.js';
 import { hoursTexts, timeText } from './file-texts.js';

@@ -1,7 +1,6 @@
 // Values in the forms that the on-call file uses. For rules, see `formatRule`.
 import type { Time } from '../../../client/types.js';
-import { minutesPerDay, minutesPerWeek } from '../../../model/content/on-call.js';
-import type { WeeklyWindow } from '../../../model/content/on-call.js';
+import { minutesPerDay, minutesPerWeek, type WeeklyWindow } from '../../../model/content/on-call.js';
 import { zoneOf } from '../../../platform/time/time-zone.js';
 import { WallClock } from '../../../platform/time/wall-clock.js';
 import { instantOf } from '../../../platform/time/zone-offsets.js';

@@ -1,16 +1,14 @@
 import { allPages } from '../../../client/rpc/all-pages.js';
 import { groupName } from '../../../client/rules/conversation-names.js';
 import { addedAtOnce, maxTitle } from '../../../client/rules/limits.js';
-import { defaultPolicy } from '../../../model/content/urgent.js';
-import type { EscalationPolicy, EscalationRules } from '../../../model/content/urgent.js';
+import { defaultPolicy, type EscalationPolicy, type EscalationRules } from '../../../model/content/urgent.js';
 import { difference } from './difference.js';
 import { channelPolicyEntry, sortedNames } from './entries.js';
 import { channelsNamed } from './export-file.js';
 import type { ChannelEntry } from './file-schema.js';
 import { folded } from './names.js';
 import { namesIn, readRules } from './plan-policies.js';
-import { planIntegrations, planMonitors } from './plan-sources.js';
-import type { PlannedChannel } from './plan-sources.js';
+import { planIntegrations, planMonitors, type PlannedChannel } from './plan-sources.js';
 import type { Plan } from './plan.js';
 import type { SavedChannel } from './workspace.js';
 import type { Path } from './yaml-text.js';

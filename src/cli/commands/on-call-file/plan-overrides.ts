@@ -1,7 +1,11 @@
 import { InvalidArgumentError } from 'commander';
 import type { Time } from '../../../client/types.js';
-import { scheduleLimits } from '../../../model/content/on-call.js';
-import type { NewOverride, Override, ScheduleSettings } from '../../../model/content/on-call.js';
+import {
+  scheduleLimits,
+  type NewOverride,
+  type Override,
+  type ScheduleSettings,
+} from '../../../model/content/on-call.js';
 import { day } from '../../../platform/time/durations.js';
 import { zonedText } from '../../../platform/time/zoned-text.js';
 import { ZonedTimes } from '../on-call/zoned-time.js';

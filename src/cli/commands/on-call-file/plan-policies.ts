@@ -1,6 +1,10 @@
 import { isDeepStrictEqual } from 'node:util';
-import { defaultPolicy, urgentLimits } from '../../../model/content/urgent.js';
-import type { EscalationRules, EscalationStep } from '../../../model/content/urgent.js';
+import {
+  defaultPolicy,
+  urgentLimits,
+  type EscalationRules,
+  type EscalationStep,
+} from '../../../model/content/urgent.js';
 import { difference } from './difference.js';
 import { policyEntry, sortedNames } from './entries.js';
 import type { PolicyEntry, StepEntry } from './file-schema.js';

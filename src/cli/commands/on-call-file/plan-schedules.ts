@@ -2,15 +2,19 @@ import { isDeepStrictEqual } from 'node:util';
 import { InvalidArgumentError } from 'commander';
 import { ClientError } from '../../../client/client-error.js';
 import type { Time } from '../../../client/types.js';
-import { scheduleLimits } from '../../../model/content/on-call.js';
-import type { Layer, PlannedChange, Schedule, ScheduleSettings } from '../../../model/content/on-call.js';
+import {
+  scheduleLimits,
+  type Layer,
+  type PlannedChange,
+  type Schedule,
+  type ScheduleSettings,
+} from '../../../model/content/on-call.js';
 import { turnHours } from '../on-call/layer-options.js';
 import { onCallText } from '../on-call/schedule-output.js';
 import { ZonedTimes } from '../on-call/zoned-time.js';
 import { difference } from './difference.js';
 import { layerEntry, plannedEntry, sortedNames } from './entries.js';
-import { vacantTurn } from './file-schema.js';
-import type { LayerEntry, ScheduleEntry } from './file-schema.js';
+import { vacantTurn, type LayerEntry, type ScheduleEntry } from './file-schema.js';
 import { isDate, lengthText, timeText } from './file-texts.js';
 import { planOverrides, readTime } from './plan-overrides.js';
 import { sharedName } from './plan-teams.js';

@@ -3,10 +3,17 @@ import { botMark, maxBotName } from '../../../client/rpc/bot-client.js';
 import { isSameName } from '../../../client/rules/conversation-names.js';
 import { checkJsonFields, checkedRules } from '../../../features/integrations/webhooks/rules.js';
 import { cronPeriodOf } from '../../../features/paging/monitors/cron-schedule.js';
-import { noRules, ruleLimits } from '../../../model/content/integrations.js';
-import type { AlertRules, JsonFields } from '../../../model/content/integrations.js';
-import { heartbeatLimits, heartbeatNamePattern } from '../../../model/content/monitors.js';
-import type { HeartbeatSettings } from '../../../model/content/monitors.js';
+import {
+  noRules,
+  ruleLimits,
+  type AlertRules,
+  type JsonFields,
+} from '../../../model/content/integrations.js';
+import {
+  heartbeatLimits,
+  heartbeatNamePattern,
+  type HeartbeatSettings,
+} from '../../../model/content/monitors.js';
 import { errorMessage } from '../../../platform/text/error-message.js';
 import { parseRule } from '../integrations/rule-text.js';
 import { difference } from './difference.js';

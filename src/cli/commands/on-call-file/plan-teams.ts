@@ -3,8 +3,7 @@ import { maxNameLength, namePattern } from '../../../client/rules/limits.js';
 import { aliasesOfAll, bareName } from '../../../client/rules/text-validation.js';
 import { difference } from './difference.js';
 import { sortedNames } from './entries.js';
-import { folded } from './names.js';
-import type { NameKind } from './names.js';
+import { folded, type NameKind } from './names.js';
 import type { Plan } from './plan.js';
 import type { Path } from './yaml-text.js';
 

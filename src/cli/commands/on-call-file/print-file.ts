@@ -1,6 +1,5 @@
 import { Document, isScalar, isSeq, visit } from 'yaml';
-import { fileSchema, needsQuotes } from './file-schema.js';
-import type { OnCallFile } from './file-schema.js';
+import { fileSchema, needsQuotes, type OnCallFile } from './file-schema.js';
 
 /**
  * The file as YAML, with its keys in the schema's order. `comments`: lines for the top of the file. Throws ZodError if the

@@ -7,10 +7,8 @@ import { EncodingError, decodeText } from '../../../platform/text/decode-text.js
 import { nearest } from '../../../platform/text/nearest.js';
 import { whyUnreadable } from '../../../platform/text/why-unreadable.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
-import { fileSchema, fileVersion, needsQuotes } from './file-schema.js';
-import type { OnCallFile } from './file-schema.js';
-import { YamlText, isRecord, separatorAdvice } from './yaml-text.js';
-import type { Path } from './yaml-text.js';
+import { fileSchema, fileVersion, needsQuotes, type OnCallFile } from './file-schema.js';
+import { YamlText, isRecord, separatorAdvice, type Path } from './yaml-text.js';
 
 export const fileLimits = { maxBytes: 4 * 1_024 * 1_024, maxProblems: 1_000 };
 

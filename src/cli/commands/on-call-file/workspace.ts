@@ -1,17 +1,12 @@
 import { systemClock } from '../../../client/async/clock.js';
 import type { ChatClient } from '../../../client/chat-client.js';
 import { ClientError } from '../../../client/client-error.js';
-import { IntegrationClient } from '../../../client/integrations/integration-client.js';
-import type { Integration } from '../../../client/integrations/integration-client.js';
+import { IntegrationClient, type Integration } from '../../../client/integrations/integration-client.js';
 import { listOwnGroups } from '../../../client/lookup/find-group.js';
-import { MonitorClient } from '../../../client/rpc/monitor-client.js';
-import type { HeartbeatMonitor } from '../../../client/rpc/monitor-client.js';
-import { OnCallClient } from '../../../client/rpc/on-call-client.js';
-import type { Override, Schedule } from '../../../client/rpc/on-call-client.js';
-import { TeamClient } from '../../../client/rpc/team-client.js';
-import type { Team } from '../../../client/rpc/team-client.js';
-import { UrgentClient } from '../../../client/rpc/urgent-client.js';
-import type { EscalationPolicy, SharedPolicy } from '../../../client/rpc/urgent-client.js';
+import { MonitorClient, type HeartbeatMonitor } from '../../../client/rpc/monitor-client.js';
+import { OnCallClient, type Override, type Schedule } from '../../../client/rpc/on-call-client.js';
+import { TeamClient, type Team } from '../../../client/rpc/team-client.js';
+import { UrgentClient, type EscalationPolicy, type SharedPolicy } from '../../../client/rpc/urgent-client.js';
 import type { Group, Time } from '../../../client/types.js';
 import { retry } from '../../../platform/retry/retry.js';
 

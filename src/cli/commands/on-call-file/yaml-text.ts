@@ -1,6 +1,20 @@
 // YAML with bounded time and memory. The library keeps a large object for each token and error, and expands merges without a limit.
-import { Composer, Lexer, LineCounter, Parser, isAlias, isMap, isNode, isScalar, isSeq } from 'yaml';
-import type { Alias, CST, Scalar, YAMLMap, YAMLSeq } from 'yaml';
+import {
+  Composer,
+  Lexer,
+  LineCounter,
+  Parser,
+  isAlias,
+  isMap,
+  isNode,
+  isScalar,
+  isSeq,
+  type Alias,
+  type CST,
+  type Scalar,
+  type YAMLMap,
+  type YAMLSeq,
+} from 'yaml';
 import { amount } from '../../../platform/text/amount.js';
 import { normalized } from '../../../platform/text/normalized.js';
 

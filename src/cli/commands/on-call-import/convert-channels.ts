@@ -13,8 +13,7 @@ import type {
 import { hoursTexts, lengthText } from '../on-call-file/file-texts.js';
 import { convertPolicy, within } from './convert-policy.js';
 import { uniqueNames } from './names.js';
-import { quoted } from './omissions.js';
-import type { Omissions } from './omissions.js';
+import { quoted, type Omissions } from './omissions.js';
 import type { Named, Party, SourceChannel, SourceSetup } from './source-setup.js';
 
 /** An integration posts as a bot, whose name is unique in the workspace. A channel's monitors need a bot too. */

@@ -1,5 +1,4 @@
-import { scheduleLimits } from '../../../model/content/on-call.js';
-import type { Layer } from '../../../model/content/on-call.js';
+import { scheduleLimits, type Layer } from '../../../model/content/on-call.js';
 import { hour, minute } from '../../../platform/time/durations.js';
 import { timeText } from '../on-call-file/file-texts.js';
 import type { Directory } from './directory.js';

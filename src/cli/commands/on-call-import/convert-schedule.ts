@@ -1,11 +1,14 @@
 import { shiftsOf } from '../../../features/paging/on-call/shifts-of.js';
-import { scheduleLimits } from '../../../model/content/on-call.js';
-import type { Layer, NewOverride, ScheduleSettings } from '../../../model/content/on-call.js';
+import {
+  scheduleLimits,
+  type Layer,
+  type NewOverride,
+  type ScheduleSettings,
+} from '../../../model/content/on-call.js';
 import { day } from '../../../platform/time/durations.js';
 import { WallClock } from '../../../platform/time/wall-clock.js';
 import { zonedText } from '../../../platform/time/zoned-text.js';
-import { compareShifts, mismatch } from './compare-shifts.js';
-import type { Difference, Duty } from './compare-shifts.js';
+import { compareShifts, mismatch, type Difference, type Duty } from './compare-shifts.js';
 import { convertLayer } from './convert-layer.js';
 import type { Directory } from './directory.js';
 import { quoted } from './omissions.js';

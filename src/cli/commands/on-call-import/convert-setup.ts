@@ -1,14 +1,11 @@
 import { scheduleLimits } from '../../../model/content/on-call.js';
-import { fileVersion, vacantTurn } from '../on-call-file/file-schema.js';
-import type { OnCallFile, ScheduleEntry } from '../on-call-file/file-schema.js';
+import { fileVersion, vacantTurn, type OnCallFile, type ScheduleEntry } from '../on-call-file/file-schema.js';
 import { hoursTexts, lengthText, timeText } from '../on-call-file/file-texts.js';
 import type { Difference } from './compare-shifts.js';
 import { convertChannels } from './convert-channels.js';
-import { ScheduleConverter } from './convert-schedule.js';
-import type { ImportedSchedule } from './convert-schedule.js';
+import { ScheduleConverter, type ImportedSchedule } from './convert-schedule.js';
 import { Directory } from './directory.js';
-import { quoted } from './omissions.js';
-import type { Omissions } from './omissions.js';
+import { quoted, type Omissions } from './omissions.js';
 import type { Party, Period, SourceSetup } from './source-setup.js';
 import type { Workspace } from './workspace.js';
 

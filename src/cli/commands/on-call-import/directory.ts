@@ -1,7 +1,6 @@
 import { maxTeamMembers, maxTeams } from '../../../client/rpc/team-client.js';
 import { uniqueNames } from './names.js';
-import { quoted } from './omissions.js';
-import type { Omissions } from './omissions.js';
+import { quoted, type Omissions } from './omissions.js';
 import type { Party, SourceSetup } from './source-setup.js';
 import type { Match, Workspace } from './workspace.js';
 

@@ -1,8 +1,6 @@
-import { Argument } from 'commander';
-import type { Command } from 'commander';
+import { Argument, type Command } from 'commander';
 import type { ChatClient } from '../../../client/chat-client.js';
-import { asAdministrator, withServerOptions } from '../../session/admin-session.js';
-import type { ServerOptions } from '../../session/admin-session.js';
+import { asAdministrator, withServerOptions, type ServerOptions } from '../../session/admin-session.js';
 import { act, examples } from '../../session/command.js';
 import type { ImportOptions } from './run-import.js';
 

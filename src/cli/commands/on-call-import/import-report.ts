@@ -5,8 +5,7 @@ import { day } from '../../../platform/time/durations.js';
 import { iso } from '../../json/iso-time.js';
 import { timeText } from '../on-call-file/file-texts.js';
 import type { Comparison, Conversion } from './convert-setup.js';
-import { quoted } from './omissions.js';
-import type { Omission } from './omissions.js';
+import { quoted, type Omission } from './omissions.js';
 import type { Period } from './source-setup.js';
 
 /** `title`: of the source. */

@@ -15,8 +15,7 @@ import {
   weekly,
 } from '../../../../test/testkit/pagers/sample-accounts.js';
 import { isVerified, reportLines } from './import-report.js';
-import { importSetup } from './import-setup.js';
-import type { ImportRequest } from './import-setup.js';
+import { importSetup, type ImportRequest } from './import-setup.js';
 import { opsgenie } from './opsgenie/opsgenie.js';
 import { pagerDuty } from './pagerduty/pagerduty.js';
 import type { Match, Workspace } from './workspace.js';

@@ -4,11 +4,9 @@ import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { iso } from '../../json/iso-time.js';
 import { printFile } from '../on-call-file/print-file.js';
 import { convertSetup } from './convert-setup.js';
-import { reportLines } from './import-report.js';
-import type { ImportResult } from './import-report.js';
+import { reportLines, type ImportResult } from './import-report.js';
 import { Omissions } from './omissions.js';
-import { SourceApi, Unreadable } from './source-api.js';
-import type { SourceApiOptions } from './source-api.js';
+import { SourceApi, Unreadable, type SourceApiOptions } from './source-api.js';
 import type { Source, SourceSetup } from './source-setup.js';
 import type { Workspace } from './workspace.js';
 

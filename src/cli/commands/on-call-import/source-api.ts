@@ -7,8 +7,7 @@ import { retryAfter } from '../../../platform/retry/retry-after.js';
 import { errorMessage } from '../../../platform/text/error-message.js';
 import { minute, second } from '../../../platform/time/durations.js';
 import { describeFetchError } from '../../../platform/tools/download.js';
-import { proxyClient } from '../../../platform/tools/proxy.js';
-import type { ProxyClient } from '../../../platform/tools/proxy.js';
+import { proxyClient, type ProxyClient } from '../../../platform/tools/proxy.js';
 import type { Environment } from '../../../platform/tools/tool-folders.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 

@@ -1,5 +1,4 @@
-import { minutesPerDay, minutesPerWeek } from '../../../model/content/on-call.js';
-import type { WeeklyWindow } from '../../../model/content/on-call.js';
+import { minutesPerDay, minutesPerWeek, type WeeklyWindow } from '../../../model/content/on-call.js';
 
 /** Minutes since Monday 00:00, and a positive number of minutes. */
 export type WeeklySpan = readonly [start: number, length: number];

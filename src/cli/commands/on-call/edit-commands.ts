@@ -18,8 +18,7 @@ import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { iso } from '../../json/iso-time.js';
 import { confirm, isAttended } from '../../session/confirmation.js';
 import { restrictions, turnHours } from './layer-options.js';
-import { scheduleCommand, timesIn, withOnCall } from './on-call-command.js';
-import type { OnCallRequest } from './on-call-command.js';
+import { scheduleCommand, timesIn, withOnCall, type OnCallRequest } from './on-call-command.js';
 import { calendarJson, calendarText, onCallText } from './schedule-output.js';
 
 type EditOptions = {

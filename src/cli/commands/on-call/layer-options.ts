@@ -2,8 +2,12 @@ import { InvalidArgumentError } from 'commander';
 import { ambiguityError } from '../../../client/input/typed-duration.js';
 import { typedClock, typedDuration, typedWeekday } from '../../../client/input/typed-time.js';
 import { typedHours } from '../../../client/input/weekly-hours.js';
-import { minutesPerDay, minutesPerWeek, restrictionPresets } from '../../../model/content/on-call.js';
-import type { WeeklyWindow } from '../../../model/content/on-call.js';
+import {
+  minutesPerDay,
+  minutesPerWeek,
+  restrictionPresets,
+  type WeeklyWindow,
+} from '../../../model/content/on-call.js';
 
 const days = ['mon', 'tue', 'wed', 'thu', 'fri', 'sat', 'sun'];
 const presets = new Map<string, readonly WeeklyWindow[]>([

@@ -1,5 +1,4 @@
-import { Option } from 'commander';
-import type { Command } from 'commander';
+import { Option, type Command } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
 import { duration } from '../../arguments/duration.js';
 import { iso } from '../../json/iso-time.js';

@@ -1,5 +1,4 @@
-import { InvalidArgumentError } from 'commander';
-import type { Command } from 'commander';
+import { InvalidArgumentError, type Command } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
 import { typedDate } from '../../../client/input/typed-time.js';
 import {
@@ -10,8 +9,15 @@ import {
 } from '../../../client/on-call-report/report-csv.js';
 import { OnCallReportClient } from '../../../client/on-call-report/on-call-report-client.js';
 import { minutesPerDay } from '../../../model/content/on-call.js';
-import { emptySplit, sumOf, totalOf } from '../../../model/content/on-call-report.js';
-import type { OnCallReport, ReportRow, Split, WorkingHours } from '../../../model/content/on-call-report.js';
+import {
+  emptySplit,
+  sumOf,
+  totalOf,
+  type OnCallReport,
+  type ReportRow,
+  type Split,
+  type WorkingHours,
+} from '../../../model/content/on-call-report.js';
 import { zonedText } from '../../../platform/time/zoned-text.js';
 import { zoneArgument } from '../../arguments/doubts.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';

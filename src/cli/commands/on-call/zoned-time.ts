@@ -1,5 +1,4 @@
-import { readingOf, timeOf } from '../../../client/input/typed-time.js';
-import type { TypedPeriod } from '../../../client/input/typed-time.js';
+import { readingOf, timeOf, type TypedPeriod } from '../../../client/input/typed-time.js';
 import type { Time } from '../../../client/types.js';
 import { WallClock } from '../../../platform/time/wall-clock.js';
 import { momentIn, periodIn } from '../../arguments/moment.js';

@@ -5,8 +5,7 @@ import type { GlobalOptions } from '../../arguments/global-options.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { withManualPaths } from '../../errors/manual-paths.js';
 import { Output } from '../../output/output.js';
-import { withServerOptions } from '../../session/admin-session.js';
-import type { ServerOptions } from '../../session/admin-session.js';
+import { withServerOptions, type ServerOptions } from '../../session/admin-session.js';
 import { examples } from '../../session/command.js';
 
 type Options = ServerOptions & { readonly strict?: boolean };

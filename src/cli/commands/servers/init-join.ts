@@ -1,6 +1,5 @@
 import { isIP } from 'node:net';
-import { InvalidArgumentError } from 'commander';
-import type { Command } from 'commander';
+import { InvalidArgumentError, type Command } from 'commander';
 import type { NodeFlags } from '../../../operations/setup/node-settings.js';
 import { act, examples } from '../../session/command.js';
 import type { JoinFlags } from './run-setup.js';

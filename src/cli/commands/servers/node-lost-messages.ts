@@ -1,5 +1,4 @@
-import { Option } from 'commander';
-import type { Command } from 'commander';
+import { Option, type Command } from 'commander';
 import { withServerOptions } from '../../session/admin-session.js';
 import { act, examples } from '../../session/command.js';
 import type { LostMessagesFlags } from './run-lost-messages.js';

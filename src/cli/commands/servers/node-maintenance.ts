@@ -1,16 +1,16 @@
 import type { Client } from '@connectrpc/connect';
-import { Option } from 'commander';
-import type { Command } from 'commander';
-import { MaintenanceService } from '../../../api/holdfast/internal/v1/maintenance_pb.js';
-import type { MaintenanceWindow } from '../../../api/holdfast/internal/v1/maintenance_pb.js';
+import { Option, type Command } from 'commander';
+import {
+  MaintenanceService,
+  type MaintenanceWindow,
+} from '../../../api/holdfast/internal/v1/maintenance_pb.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { duration } from '../../arguments/duration.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { iso } from '../../json/iso-time.js';
 import { localTime } from '../../output/lines.js';
 import type { Output } from '../../output/output.js';
-import { withServerOptions } from '../../session/admin-session.js';
-import type { ServerOptions } from '../../session/admin-session.js';
+import { withServerOptions, type ServerOptions } from '../../session/admin-session.js';
 import { act, examples } from '../../session/command.js';
 import { withOperatorService } from '../../session/operator-service.js';
 

@@ -1,13 +1,11 @@
-import { Option } from 'commander';
-import type { Command } from 'commander';
+import { Option, type Command } from 'commander';
 import { LeadershipService } from '../../../api/holdfast/internal/v1/leadership_pb.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { duration } from '../../arguments/duration.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { iso } from '../../json/iso-time.js';
 import { localTime } from '../../output/lines.js';
-import { withServerOptions } from '../../session/admin-session.js';
-import type { ServerOptions } from '../../session/admin-session.js';
+import { withServerOptions, type ServerOptions } from '../../session/admin-session.js';
 import { act, examples } from '../../session/command.js';
 import { withOperatorService } from '../../session/operator-service.js';
 

@@ -12,8 +12,7 @@ import type {
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { jsonLine } from '../../errors/json-line.js';
 import { table } from '../../output/lines.js';
-import { openSocket, withServerOptions } from '../../session/admin-session.js';
-import type { ServerOptions } from '../../session/admin-session.js';
+import { openSocket, withServerOptions, type ServerOptions } from '../../session/admin-session.js';
 import { examples } from '../../session/command.js';
 import { askYesOrNo, canAsk } from '../../session/confirmation.js';
 import { addDnsCommand } from './node-dns.js';

@@ -1,20 +1,18 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { ConnectError, createClient } from '@connectrpc/connect';
-import type { Client } from '@connectrpc/connect';
+import { ConnectError, createClient, type Client } from '@connectrpc/connect';
 import type { Command } from 'commander';
 import { withPeriod } from '../../../platform/text/with-period.js';
-import { CertificateService } from '../../../api/holdfast/internal/v1/certificate_pb.js';
-import type {
-  ListCertificatesResponse,
-  PublicCertificate,
+import {
+  CertificateService,
+  type ListCertificatesResponse,
+  type PublicCertificate,
 } from '../../../api/holdfast/internal/v1/certificate_pb.js';
 import { serverClock } from '../../../client/transport/server-clock.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { iso } from '../../json/iso-time.js';
 import { localTime } from '../../output/lines.js';
 import type { Output } from '../../output/output.js';
-import { withServerOptions } from '../../session/admin-session.js';
-import type { ServerOptions } from '../../session/admin-session.js';
+import { withServerOptions, type ServerOptions } from '../../session/admin-session.js';
 import { act, examples } from '../../session/command.js';
 import { withOperatorSocket } from '../../session/operator-service.js';
 

@@ -3,8 +3,7 @@ import type { ClusterStatus } from '../../../client/types.js';
 import { programName } from '../../../platform/text/program-name.js';
 import { CliError } from '../../errors/cli-error.js';
 import { asCliError } from '../../errors/report-error.js';
-import { openSocket } from '../../session/admin-session.js';
-import type { ServerOptions } from '../../session/admin-session.js';
+import { openSocket, type ServerOptions } from '../../session/admin-session.js';
 import type { CliSession } from '../../session/session.js';
 import { withStatusHint } from './status-hint.js';
 

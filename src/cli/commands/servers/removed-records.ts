@@ -1,5 +1,4 @@
-import { readLocalConfig } from '../../../config/local-config.js';
-import type { LocalConfigRequest } from '../../../config/local-config.js';
+import { readLocalConfig, type LocalConfigRequest } from '../../../config/local-config.js';
 import { recordsJson, recordsOf, zoneFileLines } from '../../../node/delegation/dns-records.js';
 import { readMembers } from '../../../node/delegation/read-members.js';
 import { nodeName } from '../../../node/dns/zone.js';

@@ -1,15 +1,16 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Code, ConnectError, createClient } from '@connectrpc/connect';
-import type { Client } from '@connectrpc/connect';
+import { Code, ConnectError, createClient, type Client } from '@connectrpc/connect';
 import type { Command } from 'commander';
-import { AuthorityService, RotationStep } from '../../../api/holdfast/internal/v1/authority_pb.js';
-import type { GetAuthorityResponse } from '../../../api/holdfast/internal/v1/authority_pb.js';
+import {
+  AuthorityService,
+  RotationStep,
+  type GetAuthorityResponse,
+} from '../../../api/holdfast/internal/v1/authority_pb.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { programName } from '../../../platform/text/program-name.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import type { Output } from '../../output/output.js';
-import { withServerOptions } from '../../session/admin-session.js';
-import type { ServerOptions } from '../../session/admin-session.js';
+import { withServerOptions, type ServerOptions } from '../../session/admin-session.js';
 import { act, examples } from '../../session/command.js';
 import { withOperatorSocket } from '../../session/operator-service.js';
 

@@ -9,8 +9,11 @@ import { programName } from '../../../platform/text/program-name.js';
 import { serverWords } from '../../../platform/text/server-words.js';
 import { readLocalConfig } from '../../../config/local-config.js';
 import type { Behind } from '../../../operations/operator/data-source.js';
-import { PreservedCopies } from '../../../operations/recovery/preserved-copies.js';
-import type { FoundMessage, LostFile } from '../../../operations/recovery/preserved-copies.js';
+import {
+  PreservedCopies,
+  type FoundMessage,
+  type LostFile,
+} from '../../../operations/recovery/preserved-copies.js';
 import { amount } from '../../../platform/text/amount.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { behindJson, behindWarning } from '../../files/behind.js';

@@ -1,10 +1,8 @@
 import { printable } from '../../../client/display-text/printable.js';
 import type { Config } from '../../../config/config.js';
-import { readLocalConfig } from '../../../config/local-config.js';
-import type { LocalConfigRequest } from '../../../config/local-config.js';
+import { readLocalConfig, type LocalConfigRequest } from '../../../config/local-config.js';
 import { ownFolder } from '../../../config/own-folder.js';
-import { compareDelegation } from '../../../node/delegation/compare-delegation.js';
-import type { Difference } from '../../../node/delegation/compare-delegation.js';
+import { compareDelegation, type Difference } from '../../../node/delegation/compare-delegation.js';
 import { recordsJson, recordsOf, zoneFileLines } from '../../../node/delegation/dns-records.js';
 import { ParentUnknown, readReferrals } from '../../../node/delegation/parent-zone.js';
 import { readMembers } from '../../../node/delegation/read-members.js';

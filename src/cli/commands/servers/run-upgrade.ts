@@ -1,13 +1,11 @@
 import { printable } from '../../../client/display-text/printable.js';
 import { programName } from '../../../platform/text/program-name.js';
 import { serverWords } from '../../../platform/text/server-words.js';
-import { readLocalConfig } from '../../../config/local-config.js';
-import type { LocalConfigRequest } from '../../../config/local-config.js';
+import { readLocalConfig, type LocalConfigRequest } from '../../../config/local-config.js';
 import { finalizeUpgrade } from '../../../operations/upgrade/finalize-upgrade.js';
 import { holdUpgrade } from '../../../operations/upgrade/hold-upgrade.js';
 import { previousVersion } from '../../../operations/upgrade/previous-config.js';
-import { isServed, reportUpgrade } from '../../../operations/upgrade/upgrade-report.js';
-import type { UpgradeReport } from '../../../operations/upgrade/upgrade-report.js';
+import { isServed, reportUpgrade, type UpgradeReport } from '../../../operations/upgrade/upgrade-report.js';
 import { readUpgradeState } from '../../../operations/upgrade/upgrade-state.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import type { Output } from '../../output/output.js';

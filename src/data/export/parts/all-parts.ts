@@ -1,9 +1,13 @@
 import { z } from 'zod';
 import { features } from '../../../features/features.js';
-import { accountLine, isCoreLine, otherCoreLines } from '../../../export-format/export-line.js';
-import type { Line } from '../../../export-format/export-line.js';
-import type { AccountLines, ExportPart, Section } from '../../../export-format/export-part.js';
-import { hasNewestField, shapeOf } from '../../../export-format/export-part.js';
+import { accountLine, isCoreLine, otherCoreLines, type Line } from '../../../export-format/export-line.js';
+import {
+  hasNewestField,
+  shapeOf,
+  type AccountLines,
+  type ExportPart,
+  type Section,
+} from '../../../export-format/export-part.js';
 import { factorsField } from './factors-field.js';
 import { blockedLines, keywordsField, layoutField } from './personal-parts.js';
 import { holdsField, serviceSection } from './service-section.js';

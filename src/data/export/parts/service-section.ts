@@ -5,13 +5,14 @@ import { LegalHoldList } from '../../../chat/service/legal-hold-list.js';
 import { defaultSettings } from '../../../chat/service/service-settings.js';
 import { read } from '../../../chat/store-access/read-rows.js';
 import { conversationId, count, id, time, username } from '../../../export-format/line-fields.js';
-import type { Section, ServiceField } from '../../../export-format/export-part.js';
 import {
   fieldsIn,
   section,
   serviceField,
   shapeOf,
   hasNewestField,
+  type Section,
+  type ServiceField,
 } from '../../../export-format/export-part.js';
 import type { RowReader } from '../../../export-format/row-reader.js';
 import type { NewEntry } from '../../../storage/kv/store.js';

@@ -1,5 +1,4 @@
-import type { ConversationPart, LineOf } from '../../../export-format/export-line.js';
-import { isChangeLine } from '../../../export-format/export-line.js';
+import { isChangeLine, type ConversationPart, type LineOf } from '../../../export-format/export-line.js';
 import { ChangeOrder, contentNumbersIn } from './change-order.js';
 import { ThreadOrder } from './thread-order.js';
 

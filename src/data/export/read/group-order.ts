@@ -1,7 +1,11 @@
 import { foldUsername } from '../../../chat/people/username.js';
 import { isEncrypted } from '../../../model/content/encryption.js';
-import type { ChangeLine, ConversationPart, LineOf } from '../../../export-format/export-line.js';
-import { isChangeLine } from '../../../export-format/export-line.js';
+import {
+  isChangeLine,
+  type ChangeLine,
+  type ConversationPart,
+  type LineOf,
+} from '../../../export-format/export-line.js';
 import { ChangeOrder, contentNumbersIn } from './change-order.js';
 import { ThreadOrder } from './thread-order.js';
 

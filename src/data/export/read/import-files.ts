@@ -1,7 +1,6 @@
 import { createHash } from 'node:crypto';
 import { tables } from '../../../chat/tables/tables.js';
-import { blockBytes, hashOf, chunkBytes } from '../../../storage/blobs/blob-store.js';
-import type { Chunk } from '../../../storage/blobs/blob-store.js';
+import { blockBytes, hashOf, chunkBytes, type Chunk } from '../../../storage/blobs/blob-store.js';
 import type { LineOf } from '../../../export-format/export-line.js';
 import type { NewEntry } from '../../../storage/kv/store.js';
 

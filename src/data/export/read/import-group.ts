@@ -15,8 +15,7 @@ import {
   withSender,
 } from '../../../chat/tables/sender-blocks.js';
 import { encryptionTables } from '../../../features/identity/encryption-keys/tables.js';
-import type { ConversationPart, LineOf } from '../../../export-format/export-line.js';
-import { isChangeLine } from '../../../export-format/export-line.js';
+import { isChangeLine, type ConversationPart, type LineOf } from '../../../export-format/export-line.js';
 import { storedPolicy } from '../../../export-format/policy-field.js';
 import type { NewEntry } from '../../../storage/kv/store.js';
 import { importedTurn } from './import-account.js';

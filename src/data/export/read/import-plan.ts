@@ -1,12 +1,16 @@
 import { Commits } from '../../store-io/commits.js';
-import type { CoreLine, Line } from '../../../export-format/export-line.js';
-import { hasType, isCoreLine, isEntryLine } from '../../../export-format/export-line.js';
+import {
+  hasType,
+  isCoreLine,
+  isEntryLine,
+  type CoreLine,
+  type Line,
+} from '../../../export-format/export-line.js';
 import type { NewEntry } from '../../../storage/kv/store.js';
 import { derivations, partOf } from '../parts/all-parts.js';
 import { accountRows, entryRows } from './import-account.js';
 import { ImportedConversation, unopenedRow } from './import-conversation.js';
-import { ImportedFiles } from './import-files.js';
-import type { ImportedChunk } from './import-files.js';
+import { ImportedFiles, type ImportedChunk } from './import-files.js';
 import { ImportedGroup, deletedGroupRow } from './import-group.js';
 
 /** A step of an import. Steps that wait at the same time can run in any order. */

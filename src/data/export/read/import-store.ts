@@ -4,19 +4,15 @@ import { readRow } from '../../../chat/store-access/read-rows.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { BlobStore } from '../../../storage/blobs/blob-store.js';
 import type { Store } from '../../../storage/kv/store.js';
-import { fillStore } from '../../store-io/fill-store.js';
-import type { FillOutcome, Filling } from '../../store-io/fill-store.js';
+import { fillStore, type FillOutcome, type Filling } from '../../store-io/fill-store.js';
 import { IdempotentWriter } from '../../store-io/idempotent-writer.js';
 import { inOrder } from '../../store-io/in-order.js';
-import { withRetries } from '../../store-io/retry.js';
-import type { Wait } from '../../store-io/retry.js';
+import { withRetries, type Wait } from '../../store-io/retry.js';
 import { TransferError } from '../../store-io/transfer-error.js';
 import { hasType } from '../../../export-format/export-line.js';
 import { deletionTask } from './import-account.js';
-import { ImportPlan } from './import-plan.js';
-import type { Operation } from './import-plan.js';
-import { readExport } from './read-export.js';
-import type { CheckedExport } from './read-export.js';
+import { ImportPlan, type Operation } from './import-plan.js';
+import { readExport, type CheckedExport } from './read-export.js';
 
 export type ImportOptions = {
   /** Opens the file at its start. */

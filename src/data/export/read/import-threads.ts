@@ -1,8 +1,7 @@
 import { latestFirst } from '../../../chat/tables/latest-first.js';
 import type { MessageRecord } from '../../../chat/tables/message-record.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { noReplies, replyOf, tailLength } from '../../../chat/tables/thread-tables.js';
-import type { ThreadRecord } from '../../../chat/tables/thread-tables.js';
+import { noReplies, replyOf, tailLength, type ThreadRecord } from '../../../chat/tables/thread-tables.js';
 import type { LineOf } from '../../../export-format/export-line.js';
 import type { NewEntry } from '../../../storage/kv/store.js';
 

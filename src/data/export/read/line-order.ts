@@ -1,5 +1,13 @@
-import type { CoreLine, FormatVersion, Line, LineOf } from '../../../export-format/export-line.js';
-import { formatVersion, hasType, isCoreLine, isEntryLine } from '../../../export-format/export-line.js';
+import {
+  formatVersion,
+  hasType,
+  isCoreLine,
+  isEntryLine,
+  type CoreLine,
+  type FormatVersion,
+  type Line,
+  type LineOf,
+} from '../../../export-format/export-line.js';
 import type { Section } from '../../../export-format/export-part.js';
 import { needsNewestVersion, partOf } from '../parts/all-parts.js';
 import { AccountOrder } from './account-order.js';

@@ -1,7 +1,14 @@
 import { readLines, truncated } from '../../store-io/line-reader.js';
 import { TransferError, damaged } from '../../store-io/transfer-error.js';
-import { formatName, formatVersion, hasType, lineBytes } from '../../../export-format/export-line.js';
-import type { FormatVersion, Line, Trailer } from '../../../export-format/export-line.js';
+import {
+  formatName,
+  formatVersion,
+  hasType,
+  lineBytes,
+  type FormatVersion,
+  type Line,
+  type Trailer,
+} from '../../../export-format/export-line.js';
 import { Tally } from '../../../export-format/tally.js';
 import { exportLine } from '../parts/all-parts.js';
 import { LineOrder } from './line-order.js';

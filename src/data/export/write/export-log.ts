@@ -1,8 +1,6 @@
 import { readWholeLog, surelyLogged } from '../../../chat/message-log/change-log.js';
-import { readMessages } from '../../../chat/message-log/message-log.js';
-import type { StoredMessage } from '../../../chat/message-log/message-log.js';
-import { corrupt } from '../../store-io/moment-reader.js';
-import type { MomentReader } from '../../store-io/moment-reader.js';
+import { readMessages, type StoredMessage } from '../../../chat/message-log/message-log.js';
+import { corrupt, type MomentReader } from '../../store-io/moment-reader.js';
 import type { LineOf } from '../../../export-format/export-line.js';
 
 /**

@@ -16,8 +16,12 @@ import { MomentReader } from '../../store-io/moment-reader.js';
 import { orPackMissing } from '../../store-io/pack-content.js';
 import type { Wait } from '../../store-io/retry.js';
 import { TransferError } from '../../store-io/transfer-error.js';
-import { formatName, formatVersion, previousFormatVersion } from '../../../export-format/export-line.js';
-import type { Line } from '../../../export-format/export-line.js';
+import {
+  formatName,
+  formatVersion,
+  previousFormatVersion,
+  type Line,
+} from '../../../export-format/export-line.js';
 import { sections } from '../parts/all-parts.js';
 import { exportAccounts } from './export-accounts.js';
 import { exportConversations } from './export-conversations.js';

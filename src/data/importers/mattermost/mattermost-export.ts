@@ -12,18 +12,18 @@ import {
   objectsIn,
   textIn,
   word,
+  type Fields,
 } from '../source/json-values.js';
-import type { Fields } from '../source/json-values.js';
 import { SourceError } from '../source/source-error.js';
-import { stranger } from '../source/source.js';
-import type {
-  Source,
-  SourceChannel,
-  SourceEmoji,
-  SourceFile,
-  SourceMessage,
-  SourcePerson,
-  SourceSink,
+import {
+  stranger,
+  type Source,
+  type SourceChannel,
+  type SourceEmoji,
+  type SourceFile,
+  type SourceMessage,
+  type SourcePerson,
+  type SourceSink,
 } from '../source/source.js';
 import { textLines } from '../source/text-lines.js';
 import { normalized } from '../../../platform/text/normalized.js';

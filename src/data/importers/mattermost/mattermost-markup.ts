@@ -3,8 +3,7 @@ import { withEscapes } from '../../../model/markup/literal-text.js';
 import { locatedNodes } from '../../../model/markup/markup-node.js';
 import { beforeName } from '../../../model/markup/mentions.js';
 import { parseMarkup } from '../../../model/markup/parse-markup.js';
-import { withEmoji } from '../../../model/slack/emoji-names.js';
-import type { EmojiNames } from '../../../model/slack/emoji-names.js';
+import { withEmoji, type EmojiNames } from '../../../model/slack/emoji-names.js';
 
 export type MattermostNames = {
   readonly person: (name: string) => string | undefined;

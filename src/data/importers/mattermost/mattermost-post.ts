@@ -1,8 +1,7 @@
 import { literal } from '../../../model/markup/literal-text.js';
 import { joined } from '../../../model/markup/markup-writer.js';
 import { unknownInCards, withCards } from '../source/cards.js';
-import { isFields, objects, textIn, word } from '../source/json-values.js';
-import type { Fields } from '../source/json-values.js';
+import { isFields, objects, textIn, word, type Fields } from '../source/json-values.js';
 import type { SourceMessage } from '../source/source.js';
 
 /** Old exports have no types. The groups are the post's author. */

@@ -1,5 +1,4 @@
-import { isFields } from '../source/json-values.js';
-import type { Fields } from '../source/json-values.js';
+import { isFields, type Fields } from '../source/json-values.js';
 
 const maxDepth = 32;
 

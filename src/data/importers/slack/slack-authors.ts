@@ -1,8 +1,6 @@
-import { flagIn, isFields, keyIn, objectIn, textIn, word } from '../source/json-values.js';
-import type { Fields } from '../source/json-values.js';
+import { flagIn, isFields, keyIn, objectIn, textIn, word, type Fields } from '../source/json-values.js';
 import { SourceError } from '../source/source-error.js';
-import { stranger } from '../source/source.js';
-import type { SourcePerson, SourceSink } from '../source/source.js';
+import { stranger, type SourcePerson, type SourceSink } from '../source/source.js';
 
 /** Finds the authors of messages: listed people, their bots, and those of whom only messages tell. */
 export class Authors {

@@ -1,6 +1,5 @@
 import type { Archive } from '../source/archive.js';
-import { isFields } from '../source/json-values.js';
-import type { Fields } from '../source/json-values.js';
+import { isFields, type Fields } from '../source/json-values.js';
 import type { SourceEmoji, SourceSink } from '../source/source.js';
 
 /** Slack's export has no emoji. `slackdump emoji` writes `emojis/NAME.png`, and `index.json` with the aliases. */

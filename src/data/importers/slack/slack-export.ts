@@ -12,8 +12,8 @@ import {
   parseList,
   textIn,
   word,
+  type Fields,
 } from '../source/json-values.js';
-import type { Fields } from '../source/json-values.js';
 import type { Omitted } from '../source/omissions.js';
 import { SourceError } from '../source/source-error.js';
 import type { Source, SourceChannel, SourceSink } from '../source/source.js';
@@ -22,8 +22,14 @@ import { Authors } from './slack-authors.js';
 import { readSlackEmoji } from './slack-emoji.js';
 import { channelsByFolder, isFileComments } from './slack-folders.js';
 import { withoutRaw } from './raw-elements.js';
-import { isUnsupported, omittedParts, readSlackMessage, timeIn, unknownInMessage } from './slack-message.js';
-import type { SlackSurroundings } from './slack-message.js';
+import {
+  isUnsupported,
+  omittedParts,
+  readSlackMessage,
+  timeIn,
+  unknownInMessage,
+  type SlackSurroundings,
+} from './slack-message.js';
 import { whyNoMessage } from './slack-notices.js';
 import { fromTypedText } from './typed-text.js';
 

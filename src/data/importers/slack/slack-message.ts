@@ -23,8 +23,8 @@ import {
   objectsIn,
   textIn,
   word,
+  type Fields,
 } from '../source/json-values.js';
-import type { Fields } from '../source/json-values.js';
 import { SourceError } from '../source/source-error.js';
 import type { SourceFile, SourceMessage, SourceReaction } from '../source/source.js';
 import { withPlainSigns } from './typed-text.js';

@@ -1,5 +1,4 @@
-import { isFields, objects, word } from '../source/json-values.js';
-import type { Fields } from '../source/json-values.js';
+import { isFields, objects, word, type Fields } from '../source/json-values.js';
 
 /** Lines that Slack writes, by the beginnings of their subtypes, so that the newer ones of each family are included. */
 const families =

@@ -2,8 +2,7 @@ import { literal, restored, withEscapes } from '../../../model/markup/literal-te
 import { locatedNodes, signsOf } from '../../../model/markup/markup-node.js';
 import { outside } from '../../../model/markup/markup-writer.js';
 import { parseMarkup } from '../../../model/markup/parse-markup.js';
-import { withSlackNames } from '../../../model/slack/slack-markup.js';
-import type { SlackNames } from '../../../model/slack/slack-markup.js';
+import { withSlackNames, type SlackNames } from '../../../model/slack/slack-markup.js';
 
 // People have seen their messages in Slack, which knows little of Markdown. An import shows them as Slack did.
 

@@ -1,10 +1,8 @@
 import { joined, quoted } from '../../../model/markup/markup-writer.js';
-import { cardBlocks, cardText } from '../../../model/slack/card.js';
-import type { Dialect } from '../../../model/slack/card.js';
+import { cardBlocks, cardText, type Dialect } from '../../../model/slack/card.js';
 import { PayloadPart } from '../../../model/slack/payload-part.js';
 import { unknownParts } from '../../../model/slack/unknown-parts.js';
-import { objects } from './json-values.js';
-import type { Fields } from './json-values.js';
+import { objects, type Fields } from './json-values.js';
 
 /** Fields of a card that lose nothing if the card converts to no text. */
 const withoutWords = /^(?:id|ts|color|mrkdwn_in|callback_id|actions|files|is_\w+|(?:message_)?blocks)$/;

@@ -1,7 +1,6 @@
 // Reads values of JSON that other programs have written. Missing and null mean the same. A value of the wrong kind throws
 // SourceError, to which `at` adds the place.
-import { parse as parseLeniently } from 'jsonc-parser';
-import type { ParseError } from 'jsonc-parser';
+import { parse as parseLeniently, type ParseError } from 'jsonc-parser';
 import { EncodingError, decodeText } from '../../../platform/text/decode-text.js';
 import { SourceError } from './source-error.js';
 

@@ -2,10 +2,8 @@ import { closeSync, createReadStream, fstatSync, openSync, readSync } from 'node
 import { pipeline } from 'node:stream';
 import { crc32, createInflateRaw, inflateRawSync } from 'node:zlib';
 import { RandomAccessReader, fromRandomAccessReaderPromise } from 'yauzl';
-import { maxRead, tooLarge } from './archive.js';
-import type { Archive } from './archive.js';
-import { decodeName, listFiles } from './file-names.js';
-import type { Listing } from './file-names.js';
+import { maxRead, tooLarge, type Archive } from './archive.js';
+import { decodeName, listFiles, type Listing } from './file-names.js';
 import { SourceError } from './source-error.js';
 
 // Years of a team are hundreds of thousands of small files. So yauzl reads only the directory, of which five numbers are kept

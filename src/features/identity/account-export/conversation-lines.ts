@@ -7,11 +7,9 @@ import { accessIn } from '../../../chat/membership/access.js';
 import { notificationsOf } from '../../../chat/membership/conversation-entries.js';
 import { readAllPositions } from '../../../chat/message-log/thread-positions.js';
 import { read, readRows } from '../../../chat/store-access/read-rows.js';
-import type { EntryRecord } from '../../../chat/tables/tables.js';
-import { tables } from '../../../chat/tables/tables.js';
+import { tables, type EntryRecord } from '../../../chat/tables/tables.js';
 import { isEncrypted } from '../../../model/content/encryption.js';
-import { addedFields, declaredTables, membership, numberOf } from './file-subject.js';
-import type { FileSubject } from './file-subject.js';
+import { addedFields, declaredTables, membership, numberOf, type FileSubject } from './file-subject.js';
 
 /** The lines that introduce a conversation. None for a direct conversation without messages. */
 export async function conversationLines(

@@ -7,19 +7,17 @@ import {
   annotationQueries,
   decodeAnnotations,
   withAnnotation,
+  type Annotations,
 } from '../../../chat/message-log/annotations.js';
-import type { Annotations } from '../../../chat/message-log/annotations.js';
 import type { MemberLookup } from '../../../chat/message-log/member-lookup.js';
-import { readMessages } from '../../../chat/message-log/message-log.js';
-import type { StoredMessage } from '../../../chat/message-log/message-log.js';
+import { readMessages, type StoredMessage } from '../../../chat/message-log/message-log.js';
 import { shownText, toMessage } from '../../../chat/message-log/to-message.js';
 import { emojiOfKey } from '../../../chat/message-log/votes.js';
 import { read, readRow } from '../../../chat/store-access/read-rows.js';
 import { accountFileFields } from '../../../chat/tables/attached-file.js';
 import { isReadable, readableFrom } from '../../../chat/tables/readable-ranges.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { addedFields, declaredTables, membership, numberOf } from './file-subject.js';
-import type { FileSubject } from './file-subject.js';
+import { addedFields, declaredTables, membership, numberOf, type FileSubject } from './file-subject.js';
 
 /** Number of messages per read. */
 const together = 200;

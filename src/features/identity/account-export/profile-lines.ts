@@ -9,8 +9,7 @@ import { read, readRows } from '../../../chat/store-access/read-rows.js';
 import type { AccountRecord } from '../../../chat/tables/account-tables.js';
 import type { RowOf } from '../../../chat/tables/table.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { declaredTables } from './file-subject.js';
-import type { FileSubject } from './file-subject.js';
+import { declaredTables, type FileSubject } from './file-subject.js';
 
 /** Among the positions of `AccountExport`. */
 const blocksPosition = 170;

@@ -1,8 +1,7 @@
 import { AccountService } from '../../../api/holdfast/v1/account_pb.js';
 import { AdminService } from '../../../api/holdfast/v1/admin_pb.js';
 import { admin, session } from '../../../rpc/auth/policies.js';
-import { unary } from '../../../rpc/route.js';
-import type { Routes } from '../../../rpc/route.js';
+import { unary, type Routes } from '../../../rpc/route.js';
 import type { AccountFiles } from './account-file.js';
 
 export const accountExportRoutes: Routes<{ readonly accountFiles: AccountFiles }> = [

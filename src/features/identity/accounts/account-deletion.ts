@@ -4,14 +4,17 @@ import type { Core } from '../../../chat/chat-host.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { emptyHead, withoutBlocker } from '../../../chat/membership/direct-heads.js';
 import { partitions } from '../../../chat/tables/partitions.js';
-import type { InfoRecord } from '../../../chat/tables/tables.js';
-import { tables } from '../../../chat/tables/tables.js';
+import { tables, type InfoRecord } from '../../../chat/tables/tables.js';
 import { forgetSuspension } from '../../../chat/service/suspension.js';
 import { clearRange } from '../../../chat/store-access/clear-range.js';
 import { read, readRowPages } from '../../../chat/store-access/read-rows.js';
 import { transact } from '../../../chat/store-access/transaction.js';
-import type { AccountRecord, TaskRecord } from '../../../chat/tables/account-tables.js';
-import { noProfileDetails, plainAccount } from '../../../chat/tables/account-tables.js';
+import {
+  noProfileDetails,
+  plainAccount,
+  type AccountRecord,
+  type TaskRecord,
+} from '../../../chat/tables/account-tables.js';
 
 /** Deletes an account, which spans partitions, in idempotent steps. */
 export class AccountDeletion {

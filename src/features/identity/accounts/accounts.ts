@@ -10,19 +10,27 @@ import { afterCommit } from '../../../chat/errors/after-commit.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { namePosition, scanNames } from '../../../chat/pagination/name-scan.js';
 import { Pagination } from '../../../chat/pagination/pagination.js';
-import { parseWildcard } from '../../../chat/pagination/wildcard.js';
-import type { Wildcard } from '../../../chat/pagination/wildcard.js';
-import { accountView, callerAccount, findAccount, seenBy } from '../../../chat/people/account-lookup.js';
-import type { Reader } from '../../../chat/people/account-lookup.js';
-import type { AccountRow } from '../../../chat/people/account-lookup.js';
+import { parseWildcard, type Wildcard } from '../../../chat/pagination/wildcard.js';
+import {
+  accountView,
+  callerAccount,
+  findAccount,
+  seenBy,
+  type Reader,
+  type AccountRow,
+} from '../../../chat/people/account-lookup.js';
 import { foldUsername, validateAnyName, validateUsername } from '../../../chat/people/username.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { LegalHoldList } from '../../../chat/service/legal-hold-list.js';
 import type { PasswordRule } from '../single-sign-on/identities/password-rule.js';
 import { importedSince, requireWhole, unfinished } from '../../../chat/store-access/import-state.js';
 import { read } from '../../../chat/store-access/read-rows.js';
-import type { Transaction } from '../../../chat/store-access/transaction.js';
-import { deleteIfUnchanged, deleteRows, tryTransact } from '../../../chat/store-access/transaction.js';
+import {
+  deleteIfUnchanged,
+  deleteRows,
+  tryTransact,
+  type Transaction,
+} from '../../../chat/store-access/transaction.js';
 import { taskRecord } from '../../../chat/tasks/unfinished-tasks.js';
 import type { Administration } from '../../workspace/admin/administration.js';
 import { insertAccount } from '../../workspace/admin/insert-account.js';

@@ -3,8 +3,7 @@ import { SignInService } from '../../../api/holdfast/v1/sign_in_pb.js';
 import { requireMember } from '../../../chat/people/restrictions.js';
 import { anybody, session } from '../../../rpc/auth/policies.js';
 import { encodeAccount } from '../../../rpc/codec/encode.js';
-import { unary } from '../../../rpc/route.js';
-import type { Routes } from '../../../rpc/route.js';
+import { unary, type Routes } from '../../../rpc/route.js';
 import type { Accounts } from './accounts.js';
 
 export const accountRoutes: Routes<{ readonly accounts: Accounts }> = [

@@ -1,7 +1,11 @@
 // Finds people in what an admin has pasted or uploaded: a table with or without titles, or any text with addresses.
 import { ChatError } from '../../../chat/errors/chat-error.js';
-import { invitationLimits } from '../../../model/content/invitees.js';
-import type { AddressList, AddressedPerson, SkippedEntry } from '../../../model/content/invitees.js';
+import {
+  invitationLimits,
+  type AddressList,
+  type AddressedPerson,
+  type SkippedEntry,
+} from '../../../model/content/invitees.js';
 import { TableError, listText, tidy } from '../../../platform/people-list/list-text.js';
 import { columnsOf } from '../../../platform/people-list/people-columns.js';
 import { roleNamed } from '../../../platform/people-list/people-roles.js';
@@ -12,10 +16,8 @@ import {
   stateColumnNamed,
   warns,
 } from '../../../platform/people-list/people-states.js';
-import { readPeopleTable } from '../../../platform/people-list/people-table.js';
-import type { Head, PersonRow } from '../../../platform/people-list/people-table.js';
-import { isName, readUntitledTables } from '../../../platform/people-list/untitled-tables.js';
-import type { Line } from '../../../platform/people-list/untitled-tables.js';
+import { readPeopleTable, type Head, type PersonRow } from '../../../platform/people-list/people-table.js';
+import { isName, readUntitledTables, type Line } from '../../../platform/people-list/untitled-tables.js';
 import { mailAddress } from '../../messaging/notifications/email/mail-address.js';
 import { invitationReasons } from './reasons.js';
 

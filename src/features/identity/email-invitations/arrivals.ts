@@ -19,12 +19,19 @@ import { mailAddress } from '../../messaging/notifications/email/mail-address.js
 import type { PasswordRule } from '../single-sign-on/identities/password-rule.js';
 import { usernamesFrom } from '../single-sign-on/identities/usernames-from.js';
 import { unusedAmong } from '../single-sign-on/identities/unused-accounts.js';
-import { addressHash, deleteInvitee, inviteesWith, isOpen, isTrusted } from './invitee-rows.js';
-import { putInvitee, readActiveStaff, stateOf } from './invitee-rows.js';
-import type { InviteeRow } from './invitee-rows.js';
+import {
+  addressHash,
+  deleteInvitee,
+  inviteesWith,
+  isOpen,
+  isTrusted,
+  putInvitee,
+  readActiveStaff,
+  stateOf,
+  type InviteeRow,
+} from './invitee-rows.js';
 import { invitationReasons } from './reasons.js';
-import { inviteeTables } from './tables.js';
-import type { InviteeRecord } from './tables.js';
+import { inviteeTables, type InviteeRecord } from './tables.js';
 import { verifyAddress } from './verify-address.js';
 
 const { invitee } = inviteeTables;

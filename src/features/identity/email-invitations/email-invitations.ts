@@ -10,9 +10,17 @@ import type { Actor } from '../../../chat/service/staff.js';
 import { read, readRowPages } from '../../../chat/store-access/read-rows.js';
 import { transact } from '../../../chat/store-access/transaction.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { invitationLimits, isInvited } from '../../../model/content/invitees.js';
-import type { AddressList, InviteRequest, InviteResult, Invitee } from '../../../model/content/invitees.js';
-import type { InviteePage, InviteeQuery, InviteeState } from '../../../model/content/invitees.js';
+import {
+  invitationLimits,
+  isInvited,
+  type AddressList,
+  type InviteRequest,
+  type InviteResult,
+  type Invitee,
+  type InviteePage,
+  type InviteeQuery,
+  type InviteeState,
+} from '../../../model/content/invitees.js';
 import { maxDisplayName } from '../../../model/limits.js';
 import { foldName } from '../../../model/name-match.js';
 import { mailAddress } from '../../messaging/notifications/email/mail-address.js';
@@ -30,13 +38,11 @@ import {
   putInvitee,
   withoutAccess,
   withoutLinks,
+  type InviteeRow,
 } from './invitee-rows.js';
-import type { InviteeRow } from './invitee-rows.js';
 import { invitationReasons } from './reasons.js';
-import { Roster } from './roster.js';
-import type { PlannedInvitation } from './roster.js';
-import { inviteeTables } from './tables.js';
-import type { InviteeRecord } from './tables.js';
+import { Roster, type PlannedInvitation } from './roster.js';
+import { inviteeTables, type InviteeRecord } from './tables.js';
 
 const { invitee } = inviteeTables;
 

@@ -25,10 +25,9 @@ import {
   putInvitee,
   readActiveStaff,
   withoutLinks,
+  type InviteeRow,
 } from './invitee-rows.js';
-import type { InviteeRow } from './invitee-rows.js';
-import { inviteeTables } from './tables.js';
-import type { InviteeRecord } from './tables.js';
+import { inviteeTables, type InviteeRecord } from './tables.js';
 import { verifyAddress } from './verify-address.js';
 
 const { invitee, inviteeQueue } = inviteeTables;

@@ -8,8 +8,7 @@ import type { RowOf } from '../../../chat/tables/table.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { InviteeState } from '../../../model/content/invitees.js';
 import type { Store } from '../../../storage/kv/store.js';
-import { inviteeTables } from './tables.js';
-import type { InviteeRecord } from './tables.js';
+import { inviteeTables, type InviteeRecord } from './tables.js';
 
 const { invitee, inviteeByAddress, inviteeQueue } = inviteeTables;
 

@@ -4,21 +4,20 @@ import type { Actor, Staff } from '../../../chat/service/staff.js';
 import { readRows } from '../../../chat/store-access/read-rows.js';
 import type { AccountRecord } from '../../../chat/tables/account-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { isInvited } from '../../../model/content/invitees.js';
-import type {
-  AddressedPerson,
-  InviteOutcome,
-  InviteRequest,
-  InviteResult,
-  Invitee,
+import {
+  isInvited,
+  type AddressedPerson,
+  type InviteOutcome,
+  type InviteRequest,
+  type InviteResult,
+  type Invitee,
 } from '../../../model/content/invitees.js';
 import type { Store } from '../../../storage/kv/store.js';
 import { mailAddress } from '../../messaging/notifications/email/mail-address.js';
 import { mailTables } from '../../messaging/notifications/email/mail-tables.js';
 import { unusedAmong } from '../single-sign-on/identities/unused-accounts.js';
 import { addressHash, isOpen, isSponsored, readActiveStaff, stateOf } from './invitee-rows.js';
-import { inviteeTables } from './tables.js';
-import type { InviteeRecord } from './tables.js';
+import { inviteeTables, type InviteeRecord } from './tables.js';
 
 /** `id`: of the invitee's row; '' if there is nobody to invite. */
 export type PlannedInvitation = InviteResult & { readonly id: string; readonly account?: AccountRecord };

@@ -1,8 +1,7 @@
 import { EmailInvitationService } from '../../../api/holdfast/v1/email_invitation_pb.js';
 import { inviteeStates } from '../../../model/content/invitees.js';
 import { admin, anybody, provenAdminIf } from '../../../rpc/auth/policies.js';
-import { unary } from '../../../rpc/route.js';
-import type { Routes } from '../../../rpc/route.js';
+import { unary, type Routes } from '../../../rpc/route.js';
 import type { Arrivals } from './arrivals.js';
 import type { EmailInvitations } from './email-invitations.js';
 import type { InvitationSender } from './invitation-sender.js';

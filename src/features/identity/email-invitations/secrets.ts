@@ -1,7 +1,6 @@
 import { amount } from '../../../platform/text/amount.js';
 import { programName } from '../../../platform/text/program-name.js';
-import { endedByRestore } from '../../secrets/secret.js';
-import type { Secret } from '../../secrets/secret.js';
+import { endedByRestore, type Secret } from '../../secrets/secret.js';
 import type { EmailInvitations } from './email-invitations.js';
 import { givesAccess, withoutAccess } from './invitee-rows.js';
 import { inviteeTables } from './tables.js';

@@ -6,8 +6,7 @@ import type { Transaction } from '../../../chat/store-access/transaction.js';
 import type { RowOf } from '../../../chat/tables/table.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { encryptionReasons } from './reasons.js';
-import { encryptionTables } from './tables.js';
-import type { DehydratedRecord, DeviceKeys, IdentityRecord } from './tables.js';
+import { encryptionTables, type DehydratedRecord, type DeviceKeys, type IdentityRecord } from './tables.js';
 
 const { identity, dehydrated, device, deviceCount, signature, change } = encryptionTables;
 

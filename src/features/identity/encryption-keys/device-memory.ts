@@ -6,8 +6,7 @@ import { read } from '../../../chat/store-access/read-rows.js';
 import { encryptionLimits, maxOpaqueBytes } from '../../../model/content/encryption.js';
 import { requireKeyProof } from './account-keys.js';
 import { encryptionReasons } from './reasons.js';
-import { encryptionTables } from './tables.js';
-import type { RosterEntry } from './tables.js';
+import { encryptionTables, type RosterEntry } from './tables.js';
 import { checkBatch, checkName, checkOpaque } from './validation.js';
 
 const { identity, trust, device, deviceMark, change } = encryptionTables;

@@ -17,13 +17,24 @@ import {
   readAccountKeys,
   readPersonKeys,
   requireKeyProof,
+  type AccountKeys,
+  type DeviceRow,
+  type PersonKeys,
 } from './account-keys.js';
-import type { AccountKeys, DeviceRow, PersonKeys } from './account-keys.js';
 import { encryptionReasons } from './reasons.js';
-import { deleteAccountInbox, deleteReplaced, keptIdentities } from './replaced-identities.js';
-import type { ReplacedRow } from './replaced-identities.js';
-import { encryptionTables } from './tables.js';
-import type { DehydratedRecord, DeviceKeys, IdentityRecord, ReplacedRecord } from './tables.js';
+import {
+  deleteAccountInbox,
+  deleteReplaced,
+  keptIdentities,
+  type ReplacedRow,
+} from './replaced-identities.js';
+import {
+  encryptionTables,
+  type DehydratedRecord,
+  type DeviceKeys,
+  type IdentityRecord,
+  type ReplacedRecord,
+} from './tables.js';
 import { checkBatch, checkName, checkOpaque, checkedDevice } from './validation.js';
 
 const {

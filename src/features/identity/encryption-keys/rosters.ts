@@ -24,11 +24,9 @@ import {
   maxOpaqueBytes,
 } from '../../../model/content/encryption.js';
 import type { SetupStore } from '../../workspace/admin/setup-store.js';
-import { approvedDevices, hashOf, readAccountKeys, readPersonKeys } from './account-keys.js';
-import type { PersonKeys } from './account-keys.js';
+import { approvedDevices, hashOf, readAccountKeys, readPersonKeys, type PersonKeys } from './account-keys.js';
 import { encryptionReasons } from './reasons.js';
-import { encryptionTables } from './tables.js';
-import type { RosterEntry } from './tables.js';
+import { encryptionTables, type RosterEntry } from './tables.js';
 import { checkOpaque } from './validation.js';
 
 const { rosterEntry } = encryptionTables;

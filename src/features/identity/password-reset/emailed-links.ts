@@ -1,8 +1,7 @@
 import { createHash } from 'node:crypto';
 import { newSecretCode } from '../../../chat/auth/secrets/secret-code.js';
 import type { Core } from '../../../chat/chat-host.js';
-import { delayOf, dueAfter } from '../../../chat/concurrency/rate-limit.js';
-import type { Rate } from '../../../chat/concurrency/rate-limit.js';
+import { delayOf, dueAfter, type Rate } from '../../../chat/concurrency/rate-limit.js';
 import type { Time } from '../../../chat/context/types.js';
 import { read, readRow } from '../../../chat/store-access/read-rows.js';
 import { deleteRows } from '../../../chat/store-access/transaction.js';
@@ -11,12 +10,10 @@ import { tables } from '../../../chat/tables/tables.js';
 import { isBot } from '../../../model/bots.js';
 import { readAccount } from '../../workspace/admin/managed-accounts.js';
 import type { FoundLink, ResetLinkSource } from '../../workspace/admin/password-resets.js';
-import { mailTables } from '../../messaging/notifications/email/mail-tables.js';
-import type { MailBoxRecord } from '../../messaging/notifications/email/mail-tables.js';
+import { mailTables, type MailBoxRecord } from '../../messaging/notifications/email/mail-tables.js';
 import { findGrant } from '../single-sign-on/break-glass/break-glass-grants.js';
 import type { PasswordRule } from '../single-sign-on/identities/password-rule.js';
-import { passwordResetTables } from './tables.js';
-import type { EmailedLinksRecord } from './tables.js';
+import { passwordResetTables, type EmailedLinksRecord } from './tables.js';
 
 const { emailedLinks, setting } = passwordResetTables;
 

@@ -1,8 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Core } from '../../../chat/chat-host.js';
-import { RateLimit } from '../../../chat/concurrency/rate-limit.js';
-import type { Rate } from '../../../chat/concurrency/rate-limit.js';
+import { RateLimit, type Rate } from '../../../chat/concurrency/rate-limit.js';
 import { Semaphore } from '../../../chat/concurrency/semaphore.js';
 import type { Time } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
@@ -19,8 +18,7 @@ import type { Mailer } from '../../messaging/notifications/email/mailer.js';
 import { normalized } from '../../../platform/text/normalized.js';
 import { passwordResetReasons } from './reasons.js';
 import type { ResetEmails } from './reset-emails.js';
-import { passwordResetTables } from './tables.js';
-import type { PendingEmail } from './tables.js';
+import { passwordResetTables, type PendingEmail } from './tables.js';
 
 const { setting, pendingEmail } = passwordResetTables;
 

@@ -1,7 +1,6 @@
 import { PasswordResetService } from '../../../api/holdfast/v1/password_reset_pb.js';
 import { anybody, provenAdminIf } from '../../../rpc/auth/policies.js';
-import { unary } from '../../../rpc/route.js';
-import type { Routes } from '../../../rpc/route.js';
+import { unary, type Routes } from '../../../rpc/route.js';
 import type { ResetRequests } from './reset-requests.js';
 
 const { method } = PasswordResetService;

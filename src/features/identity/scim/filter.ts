@@ -1,10 +1,7 @@
-import { filter as compile, parse } from 'scim2-parse-filter';
-import type { Filter } from 'scim2-parse-filter';
+import { filter as compile, parse, type Filter } from 'scim2-parse-filter';
 import { scimLimits } from './limits.js';
-import { isObject } from './resources.js';
-import type { Attributes, Lookup } from './resources.js';
-import { resolvePath } from './schemas.js';
-import type { ResourceType } from './schemas.js';
+import { isObject, type Attributes, type Lookup } from './resources.js';
+import { resolvePath, type ResourceType } from './schemas.js';
 import { ScimError } from './scim-error.js';
 
 /** Ids are compared exactly, and everything else without regard to case. */

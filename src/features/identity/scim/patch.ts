@@ -2,10 +2,15 @@
 import { maxTeamMembers } from '../../../model/teams.js';
 import { ResourceFilter } from './filter.js';
 import { scimLimits } from './limits.js';
-import { isObject } from './resources.js';
-import type { Attributes } from './resources.js';
-import { cleanResource, cleanValue, memberOf, resolvePath } from './schemas.js';
-import type { Attribute, ResourceType } from './schemas.js';
+import { isObject, type Attributes } from './resources.js';
+import {
+  cleanResource,
+  cleanValue,
+  memberOf,
+  resolvePath,
+  type Attribute,
+  type ResourceType,
+} from './schemas.js';
 import { ScimError, groupTooLarge } from './scim-error.js';
 
 type Operation = {

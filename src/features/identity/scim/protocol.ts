@@ -5,10 +5,15 @@ import { resourceTypes, schemas, serviceProviderConfig } from './discovery.js';
 import { ResourceFilter } from './filter.js';
 import { scimLimits } from './limits.js';
 import { deactivates, parsePatch } from './patch.js';
-import { isObject } from './resources.js';
-import type { Attributes, Collection, GroupAttributes, Resource, UserAttributes } from './resources.js';
-import { cleanResource, groupType, memberOf, resolvePath, userType } from './schemas.js';
-import type { ResourceType } from './schemas.js';
+import {
+  isObject,
+  type Attributes,
+  type Collection,
+  type GroupAttributes,
+  type Resource,
+  type UserAttributes,
+} from './resources.js';
+import { cleanResource, groupType, memberOf, resolvePath, userType, type ResourceType } from './schemas.js';
 import { ScimError } from './scim-error.js';
 
 export type ScimRequest = {

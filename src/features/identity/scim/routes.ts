@@ -1,9 +1,7 @@
 import { ScimService } from '../../../api/holdfast/v1/scim_pb.js';
 import { admin, provenAdmin } from '../../../rpc/auth/policies.js';
-import { unary } from '../../../rpc/route.js';
-import type { Routes } from '../../../rpc/route.js';
-import { scimUrl } from './scim-requests.js';
-import type { Scim } from './scim-requests.js';
+import { unary, type Routes } from '../../../rpc/route.js';
+import { scimUrl, type Scim } from './scim-requests.js';
 
 const { method } = ScimService;
 

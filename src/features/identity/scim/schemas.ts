@@ -1,7 +1,6 @@
 import { Schemas } from 'scimmy';
 import { scimLimits } from './limits.js';
-import { isObject } from './resources.js';
-import type { Attributes } from './resources.js';
+import { isObject, type Attributes } from './resources.js';
 import { ScimError } from './scim-error.js';
 
 /** As in RFC 7643, section 7. */

@@ -12,8 +12,7 @@ import { Job } from '../../../platform/jobs/job.js';
 import { day, minute } from '../../../platform/time/durations.js';
 import type { Store } from '../../../storage/kv/store.js';
 import { scimLimits } from './limits.js';
-import { scimTables } from './tables.js';
-import type { ActivityRecord } from './tables.js';
+import { scimTables, type ActivityRecord } from './tables.js';
 
 /** How long each kind of trouble is reported, or for `quiet`, after how long. */
 const periods = { failing: day, spared: 7 * day, quiet: 30 * day };

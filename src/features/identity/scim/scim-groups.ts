@@ -15,8 +15,7 @@ import { putTeam, withoutMembers } from '../../workspace/teams/team-members.js';
 import { numberedNames } from './numbered-names.js';
 import type { Attributes, Collection, GroupAttributes, Lookup, Resource } from './resources.js';
 import { ScimError, groupTooLarge } from './scim-error.js';
-import { hashOf, scimSource, scimTables } from './tables.js';
-import type { GroupRecord } from './tables.js';
+import { hashOf, scimSource, scimTables, type GroupRecord } from './tables.js';
 
 type GroupRow = RowOf<typeof scimTables.group>;
 

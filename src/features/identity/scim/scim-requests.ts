@@ -1,8 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { scimPath } from '../../../model/scim.js';
 import { countJson } from '../../../platform/text/count-json.js';
-import type { HttpContext } from '../../../rpc/http/endpoint.js';
-import { endpoint } from '../../../rpc/http/endpoint.js';
+import { endpoint, type HttpContext } from '../../../rpc/http/endpoint.js';
 import { bodyOf } from '../../../rpc/http/request-body.js';
 import { textSize } from '../../../rpc/request-size.js';
 import type { RequestContext } from '../../../rpc/request-context.js';

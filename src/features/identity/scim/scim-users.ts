@@ -29,8 +29,8 @@ import {
   nameRow,
   readUserPage,
   writeUser,
+  type User,
 } from './user-rows.js';
-import type { User } from './user-rows.js';
 
 type Parts = Pick<Core, 'context' | 'service' | 'profiles'> & {
   readonly decisions: AccountDecisions;

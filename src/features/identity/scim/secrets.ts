@@ -1,6 +1,5 @@
 import { programName } from '../../../platform/text/program-name.js';
-import { endedByRestore } from '../../secrets/secret.js';
-import type { Secret } from '../../secrets/secret.js';
+import { endedByRestore, type Secret } from '../../secrets/secret.js';
 import type { ScimAccess } from './scim-access.js';
 import { scimTables } from './tables.js';
 

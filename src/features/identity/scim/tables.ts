@@ -1,7 +1,6 @@
 import { createHash } from 'node:crypto';
 import { keyIn } from '../../../chat/tables/partitions.js';
-import { defineRecord, kinds, since } from '../../../chat/tables/record.js';
-import type { RecordOf } from '../../../chat/tables/record.js';
+import { defineRecord, kinds, since, type RecordOf } from '../../../chat/tables/record.js';
 import { defineTable } from '../../../chat/tables/table.js';
 
 const { text, time, flag, listOf } = kinds;

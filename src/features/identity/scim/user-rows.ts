@@ -9,8 +9,7 @@ import { limits } from '../../../storage/kv/limits.js';
 import type { Store } from '../../../storage/kv/store.js';
 import { mailAddress } from '../../messaging/notifications/email/mail-address.js';
 import type { Lookup, UserAttributes } from './resources.js';
-import { hashOf, scimTables } from './tables.js';
-import type { UserRecord } from './tables.js';
+import { hashOf, scimTables, type UserRecord } from './tables.js';
 
 type UserRow = RowOf<typeof scimTables.user>;
 

@@ -1,7 +1,6 @@
 import { BreakGlassService } from '../../../api/holdfast/v1/break_glass_pb.js';
 import { admin, provenAdmin, session } from '../../../rpc/auth/policies.js';
-import { unary } from '../../../rpc/route.js';
-import type { Routes } from '../../../rpc/route.js';
+import { unary, type Routes } from '../../../rpc/route.js';
 import type { BreakGlass } from './break-glass/break-glass.js';
 
 const { method } = BreakGlassService;

@@ -1,5 +1,4 @@
-import { keptByRestore, removeSecret } from '../../secrets/secret.js';
-import type { Secret } from '../../secrets/secret.js';
+import { keptByRestore, removeSecret, type Secret } from '../../secrets/secret.js';
 import { breakGlassTables } from './break-glass/break-glass-tables.js';
 import { signInTables } from './tables.js';
 

@@ -1,7 +1,6 @@
 import { isoTime } from '../../../chat/context/iso-time.js';
 import { keyIn } from '../../../chat/tables/partitions.js';
-import { defineRecord, kinds, optionalSince, since } from '../../../chat/tables/record.js';
-import type { RecordOf } from '../../../chat/tables/record.js';
+import { defineRecord, kinds, optionalSince, since, type RecordOf } from '../../../chat/tables/record.js';
 import { defineTable } from '../../../chat/tables/table.js';
 
 const { text, time, flag, bytes, maybe, listOf, oneOf } = kinds;

@@ -1,7 +1,6 @@
 import { BotAdminService } from '../../../api/holdfast/v1/bot_admin_pb.js';
 import { admin } from '../../../rpc/auth/policies.js';
-import { unary } from '../../../rpc/route.js';
-import type { Routes } from '../../../rpc/route.js';
+import { unary, type Routes } from '../../../rpc/route.js';
 import type { BotAdministration } from './bot-administration.js';
 
 const { method } = BotAdminService;

@@ -5,16 +5,14 @@ import {
   HookEventSchema,
 } from '../../../api/holdfast/v1/bot_pb.js';
 import type { Caller } from '../../../chat/context/types.js';
-import type { Bot, BotToken } from '../../../model/bots.js';
 import { session } from '../../../rpc/auth/policies.js';
 import { linkOrigins } from '../../../rpc/http/page-link.js';
 import type { RequestContext } from '../../../rpc/request-context.js';
-import { unary } from '../../../rpc/route.js';
-import type { Routes } from '../../../rpc/route.js';
+import { unary, type Routes } from '../../../rpc/route.js';
 import { namesOf } from '../../../wire/enum-names.js';
 import type { BotOwner } from './accounts/bot-audit-log.js';
 import type { Bots } from './bots.js';
-import { webhookPath } from '../../../model/bots.js';
+import { webhookPath, type Bot, type BotToken } from '../../../model/bots.js';
 
 type Services = { readonly bots: Bots };
 

@@ -1,7 +1,6 @@
 import { amount } from '../../../platform/text/amount.js';
 import { programName } from '../../../platform/text/program-name.js';
-import { keptByRestore, keptByRotation } from '../../secrets/secret.js';
-import type { Secret } from '../../secrets/secret.js';
+import { keptByRestore, keptByRotation, type Secret } from '../../secrets/secret.js';
 import { botTables } from './tables.js';
 
 export const botSecrets: readonly Secret[] = [

@@ -1,11 +1,8 @@
 import type { Time } from '../../../chat/context/types.js';
 import { keyIn } from '../../../chat/tables/partitions.js';
-import { defineRecord, kinds } from '../../../chat/tables/record.js';
-import type { RecordOf } from '../../../chat/tables/record.js';
-import { defineTable } from '../../../chat/tables/table.js';
-import type { RowOf } from '../../../chat/tables/table.js';
-import { hookEvents } from '../../../model/bots.js';
-import type { HookSettings } from '../../../model/bots.js';
+import { defineRecord, kinds, type RecordOf } from '../../../chat/tables/record.js';
+import { defineTable, type RowOf } from '../../../chat/tables/table.js';
+import { hookEvents, type HookSettings } from '../../../model/bots.js';
 
 const { text, number, time, flag, bytes, listOf, oneOf } = kinds;
 

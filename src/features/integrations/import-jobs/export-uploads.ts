@@ -2,18 +2,15 @@ import type { FileHandle } from 'node:fs/promises';
 import type { Core } from '../../../chat/chat-host.js';
 import { ChatError, isRefusal } from '../../../chat/errors/chat-error.js';
 import type { ServiceTransaction } from '../../../chat/service/service-transaction.js';
-import { Staff } from '../../../chat/service/staff.js';
-import type { Actor } from '../../../chat/service/staff.js';
+import { Staff, type Actor } from '../../../chat/service/staff.js';
 import { read } from '../../../chat/store-access/read-rows.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { StoreError } from '../../../storage/kv/store-error.js';
-import { fingerprintOf } from './export-folder.js';
-import type { ExportFolder } from './export-folder.js';
+import { fingerprintOf, type ExportFolder } from './export-folder.js';
 import { requireJob } from './import-jobs.js';
 import { toRun } from './job-state.js';
 import { importJobReasons as reasons } from './reasons.js';
-import { importJobTables } from './tables.js';
-import type { JobRecord } from './tables.js';
+import { importJobTables, type JobRecord } from './tables.js';
 
 const { job } = importJobTables;
 

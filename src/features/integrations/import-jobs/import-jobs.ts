@@ -2,17 +2,19 @@ import { createHash } from 'node:crypto';
 import type { Core } from '../../../chat/chat-host.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import type { ServiceTransaction } from '../../../chat/service/service-transaction.js';
-import { Staff } from '../../../chat/service/staff.js';
-import type { Actor } from '../../../chat/service/staff.js';
+import { Staff, type Actor } from '../../../chat/service/staff.js';
 import { read } from '../../../chat/store-access/read-rows.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { noImportChoices } from '../../../model/importing/import-job.js';
-import type { ImportChoices, ImportJob, ImportJobReport } from '../../../model/importing/import-job.js';
+import {
+  noImportChoices,
+  type ImportChoices,
+  type ImportJob,
+  type ImportJobReport,
+} from '../../../model/importing/import-job.js';
 import { pack, unpack, writeDocument } from './job-documents.js';
 import { actorFields, inState, toRun, viewOf } from './job-state.js';
 import { importJobReasons as reasons } from './reasons.js';
-import { importJobTables } from './tables.js';
-import type { JobRecord } from './tables.js';
+import { importJobTables, type JobRecord } from './tables.js';
 
 const { job, jobDocument } = importJobTables;
 

@@ -4,8 +4,7 @@ import { deflateRaw, inflateRaw } from 'node:zlib';
 import type { Transaction } from '../../../chat/store-access/transaction.js';
 import type { RowOf } from '../../../chat/tables/table.js';
 import type { ImportChoices, ImportJobReport } from '../../../model/importing/import-job.js';
-import { importJobTables } from './tables.js';
-import type { DocumentName } from './tables.js';
+import { importJobTables, type DocumentName } from './tables.js';
 
 const { jobDocument } = importJobTables;
 

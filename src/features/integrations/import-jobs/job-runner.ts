@@ -12,8 +12,7 @@ import type { ImportStore } from '../imports/import-store.js';
 import type { ExportFolder } from './export-folder.js';
 import { packReport, unpack, writeDocument } from './job-documents.js';
 import { actorOf, failed, inState, isWorking, jobTimes, viewOf } from './job-state.js';
-import { importJobTables } from './tables.js';
-import type { JobRecord } from './tables.js';
+import { importJobTables, type JobRecord } from './tables.js';
 
 const { job, jobDocument } = importJobTables;
 

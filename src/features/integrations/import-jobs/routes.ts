@@ -1,13 +1,10 @@
 import { ImportJobService } from '../../../api/holdfast/v1/import_job_pb.js';
 import * as api from '../../../api/holdfast/v1/import_job_pb.js';
-import { noImportChoices } from '../../../model/importing/import-job.js';
-import type { ImportChoices } from '../../../model/importing/import-job.js';
+import { noImportChoices, type ImportChoices } from '../../../model/importing/import-job.js';
 import { admin } from '../../../rpc/auth/policies.js';
-import { unary } from '../../../rpc/route.js';
-import type { Routes } from '../../../rpc/route.js';
+import { unary, type Routes } from '../../../rpc/route.js';
 import { decodePlain } from '../../../wire/decode-plain.js';
-import { maxExportBytes } from './import-jobs.js';
-import type { ImportJobs } from './import-jobs.js';
+import { maxExportBytes, type ImportJobs } from './import-jobs.js';
 
 const { method } = ImportJobService;
 

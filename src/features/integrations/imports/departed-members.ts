@@ -5,8 +5,8 @@ import {
   heirOf,
   isLastPerson,
   setRole,
+  type Heir,
 } from '../../../chat/commits/groups/group-roster.js';
-import type { Heir } from '../../../chat/commits/groups/group-roster.js';
 import { readGroup } from '../../../chat/commits/groups/group-state.js';
 import type { ChatContext } from '../../../chat/context/chat-context.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';

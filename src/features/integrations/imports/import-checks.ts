@@ -1,13 +1,14 @@
 import { createHash } from 'node:crypto';
 import { parseReaction } from '../../../model/emoji.js';
 import { maxFiles } from '../../../model/file-name.js';
-import { importLimits, rowsOf } from '../../../model/imports.js';
-import type {
-  ImportChanges,
-  ImportMessages,
-  ImportPlace,
-  ImportedAccount,
-  ImportedReaction,
+import {
+  importLimits,
+  rowsOf,
+  type ImportChanges,
+  type ImportMessages,
+  type ImportPlace,
+  type ImportedAccount,
+  type ImportedReaction,
 } from '../../../model/imports.js';
 import { maxNameLength, namePattern } from '../../../model/limits.js';
 import { maxMentions } from '../../../model/markup/mentions.js';

@@ -1,6 +1,10 @@
 import type { Core } from '../../../chat/chat-host.js';
-import { importLimits } from '../../../model/imports.js';
-import type { ImportMembers, ImportMessages, ImportTarget } from '../../../model/imports.js';
+import {
+  importLimits,
+  type ImportMembers,
+  type ImportMessages,
+  type ImportTarget,
+} from '../../../model/imports.js';
 import type { AccountDecisions } from '../../workspace/admin/account-decisions.js';
 import { lruCache } from '../../../chat/concurrency/lru-cache.js';
 import { isGroupId, isId, requireUnencrypted } from '../../../chat/context/ids.js';
@@ -8,8 +12,7 @@ import { ChatError } from '../../../chat/errors/chat-error.js';
 import type { EmailInvitations } from '../../identity/email-invitations/email-invitations.js';
 import type { EmojiStore } from '../../messaging/emoji/emoji-store.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { Staff } from '../../../chat/service/staff.js';
-import type { Actor } from '../../../chat/service/staff.js';
+import { Staff, type Actor } from '../../../chat/service/staff.js';
 import { requireFinished } from '../../../chat/store-access/import-state.js';
 import { read } from '../../../chat/store-access/read-rows.js';
 import type { FileOptions } from '../../messaging/files/file-options.js';

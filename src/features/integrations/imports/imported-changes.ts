@@ -1,6 +1,10 @@
 import { maxFiles } from '../../../model/file-name.js';
-import { notedFile } from '../../../model/imports.js';
-import type { ChangesOutcome, ImportChanges, ImportedAccount } from '../../../model/imports.js';
+import {
+  notedFile,
+  type ChangesOutcome,
+  type ImportChanges,
+  type ImportedAccount,
+} from '../../../model/imports.js';
 import { maxTextBytes } from '../../../model/limits.js';
 import type { Put } from '../../../storage/kv/store.js';
 import type { Attachments } from '../../../chat/attachments/attachments.js';
@@ -20,12 +24,10 @@ import { fileWrites } from '../../../chat/tables/attached-file.js';
 import { isImported } from '../../../chat/tables/imported-id.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { optimistically } from '../../../chat/store-access/optimistic.js';
-import { tryTransact } from '../../../chat/store-access/transaction.js';
-import type { Transaction } from '../../../chat/store-access/transaction.js';
+import { tryTransact, type Transaction } from '../../../chat/store-access/transaction.js';
 import { requireValid } from './import-checks.js';
 import { isShut } from './imported-directs.js';
-import { rowOf } from './imported-members.js';
-import type { ImportedMembers } from './imported-members.js';
+import { rowOf, type ImportedMembers } from './imported-members.js';
 
 /** A conversation at one revision of its head. `numbers`: of the request's people; undefined: it has none yet. */
 type Head = {

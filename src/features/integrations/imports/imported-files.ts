@@ -4,8 +4,13 @@ import type { ChatContext } from '../../../chat/context/chat-context.js';
 import { fileIdOf } from '../../../chat/context/ids.js';
 import type { FileOptions } from '../../messaging/files/file-options.js';
 import { FileQuota } from '../../messaging/files/file-quota.js';
-import { checkFileSize, createFile, fileView, readFile } from '../../messaging/files/stored-file.js';
-import type { StoredFile } from '../../messaging/files/stored-file.js';
+import {
+  checkFileSize,
+  createFile,
+  fileView,
+  readFile,
+  type StoredFile,
+} from '../../messaging/files/stored-file.js';
 import { Uploads } from '../../messaging/files/uploads.js';
 import { existingProfile } from './existing-profile.js';
 import { checkAccounts, hashOfKey, requireValid } from './import-checks.js';

@@ -12,10 +12,8 @@ import { optimistically } from '../../../chat/store-access/optimistic.js';
 import { changeGroup } from '../../../chat/writer/change-group.js';
 import { CommitTooLarge } from '../../../chat/writer/commit-queue.js';
 import type { ConversationWriters } from '../../../chat/writer/conversation-writers.js';
-import { announce, rowOf } from './imported-members.js';
-import type { ImportedMembers } from './imported-members.js';
-import { ImportedRows, noPins, readPins } from './imported-rows.js';
-import type { ReadyMessage } from './imported-rows.js';
+import { announce, rowOf, type ImportedMembers } from './imported-members.js';
+import { ImportedRows, noPins, readPins, type ReadyMessage } from './imported-rows.js';
 import { importReasons } from './reasons.js';
 
 /** More than a writer puts into one commit, so the change gets a commit of its own and sees no other. */

@@ -5,12 +5,10 @@ import { readGroup, readMembers } from '../../../chat/commits/groups/group-state
 import type { ChatContext } from '../../../chat/context/chat-context.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { requireWritable } from '../../../chat/membership/group-permissions.js';
-import { GroupEntries, noGroupEntry } from '../../../chat/membership/group-entries.js';
-import type { Newcomer } from '../../../chat/membership/group-entries.js';
+import { GroupEntries, noGroupEntry, type Newcomer } from '../../../chat/membership/group-entries.js';
 import { plainMessage } from '../../../chat/message-log/message-log.js';
 import { foldUsername } from '../../../chat/people/username.js';
-import { readIn } from '../../../chat/tables/group-tables.js';
-import type { GroupEntryRecord, MemberRecord } from '../../../chat/tables/group-tables.js';
+import { readIn, type GroupEntryRecord, type MemberRecord } from '../../../chat/tables/group-tables.js';
 import type { MessageRecord } from '../../../chat/tables/message-record.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { changeGroup } from '../../../chat/writer/change-group.js';

@@ -8,7 +8,6 @@ import type { ProfileStore } from '../../../chat/people/profile-store.js';
 import { cleanDisplayName, cleanLabel } from '../../../chat/people/profile-text.js';
 import { maxJobTitle } from '../../../model/limits.js';
 import { foldUsername, validateUsername } from '../../../chat/people/username.js';
-import type { ImportedPersonRecord } from './tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { ServiceStore } from '../../../chat/service/service-store.js';
 import type { Actor } from '../../../chat/service/staff.js';
@@ -17,7 +16,7 @@ import { readRow, readRows } from '../../../chat/store-access/read-rows.js';
 import type { AccountRecord } from '../../../chat/tables/account-tables.js';
 import type { RowRef } from '../../../chat/tables/table.js';
 import { adminReasons } from '../../workspace/admin/reasons.js';
-import { importTables } from './tables.js';
+import { importTables, type ImportedPersonRecord } from './tables.js';
 import { hashOfKey } from './import-checks.js';
 
 const { person: importedPerson } = importTables;

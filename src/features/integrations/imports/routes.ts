@@ -1,11 +1,9 @@
-import { timestampMs } from '@bufbuild/protobuf/wkt';
-import type { Timestamp } from '@bufbuild/protobuf/wkt';
+import { timestampMs, type Timestamp } from '@bufbuild/protobuf/wkt';
 import { ImportService } from '../../../api/holdfast/v1/import_pb.js';
 import type * as api from '../../../api/holdfast/v1/import_pb.js';
 import type { ImportPlace, ImportedAccount } from '../../../model/imports.js';
 import { admin } from '../../../rpc/auth/policies.js';
-import { unary } from '../../../rpc/route.js';
-import type { Routes } from '../../../rpc/route.js';
+import { unary, type Routes } from '../../../rpc/route.js';
 import type { ImportStore } from './import-store.js';
 
 const { method } = ImportService;

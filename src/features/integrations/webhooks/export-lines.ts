@@ -3,11 +3,9 @@ import { read, readRows } from '../../../chat/store-access/read-rows.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { accountField } from '../../../export-format/export-part.js';
 import type { RowReader } from '../../../export-format/row-reader.js';
-import { alertSeverities, ruleHours } from '../../../model/content/integrations.js';
-import type { RuleAction } from '../../../model/content/integrations.js';
+import { alertSeverities, ruleHours, type RuleAction } from '../../../model/content/integrations.js';
 import { checkJsonFields, checkedRules } from './rules.js';
-import { integrationTables } from './tables.js';
-import type { IntegrationRecord } from './tables.js';
+import { integrationTables, type IntegrationRecord } from './tables.js';
 
 const { integration } = integrationTables;
 

@@ -5,8 +5,7 @@ import { readOwnGroups } from '../../../chat/membership/own-groups.js';
 import { callerProfile, transactAs } from '../../../chat/people/account-lookup.js';
 import { read, readRow, readRows } from '../../../chat/store-access/read-rows.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { unmarked } from '../../../model/bots.js';
-import type { Bot, BotToken } from '../../../model/bots.js';
+import { unmarked, type Bot, type BotToken } from '../../../model/bots.js';
 import type {
   AlertRules,
   Integration,
@@ -16,18 +15,15 @@ import type {
   JsonExample,
   PreviewedAlert,
 } from '../../../model/content/integrations.js';
-import { tokenName } from '../bots/accounts/bot-audit-log.js';
-import type { BotAuditLog, BotOwner } from '../bots/accounts/bot-audit-log.js';
+import { tokenName, type BotAuditLog, type BotOwner } from '../bots/accounts/bot-audit-log.js';
 import { groupBots } from '../bots/accounts/group-bots.js';
 import type { Bots } from '../bots/bots.js';
 import { botReasons } from '../bots/reasons.js';
 import { integrationReasons } from './reasons.js';
 import type { RequestLog, RequestRow } from './request-log.js';
 import { checkJsonFields, checkedRules, judge } from './rules.js';
-import { integrationTables } from './tables.js';
-import type { IntegrationRecord } from './tables.js';
-import { settingsOf } from './token-settings.js';
-import type { TokenSettings } from './token-settings.js';
+import { integrationTables, type IntegrationRecord } from './tables.js';
+import { settingsOf, type TokenSettings } from './token-settings.js';
 import type { Webhooks } from './webhooks.js';
 import { callerOf } from '../../../chat/auth/sessions/session-views.js';
 import { authorize } from '../../../chat/membership/group-permissions.js';

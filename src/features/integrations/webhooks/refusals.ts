@@ -18,8 +18,7 @@ import { alertText } from './formats/alert-text.js';
 import { fieldsIn } from './formats/json-post.js';
 import { withoutSecrets } from './formats/secrets-mask.js';
 import type { RequestLog } from './request-log.js';
-import { pagesEveryPost, readSettings } from './token-settings.js';
-import type { TokenSettings } from './token-settings.js';
+import { pagesEveryPost, readSettings, type TokenSettings } from './token-settings.js';
 
 export type RefusedRequest = {
   readonly error: unknown;

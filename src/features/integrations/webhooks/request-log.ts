@@ -10,8 +10,7 @@ import { tables } from '../../../chat/tables/tables.js';
 import type { RowOf } from '../../../chat/tables/table.js';
 import type { AlertFields, AlertLabel } from '../../../model/content/integrations.js';
 import { isOutOfSpace } from '../../../storage/kv/store-error.js';
-import { integrationTables } from './tables.js';
-import type { RequestRecord, RequestSlot } from './tables.js';
+import { integrationTables, type RequestRecord, type RequestSlot } from './tables.js';
 import { hashOf } from '../../paging/alerts/alert-record.js';
 import type { IncomingPost } from './formats/incoming-post.js';
 

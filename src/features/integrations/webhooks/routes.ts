@@ -1,8 +1,7 @@
 import { session } from '../../../rpc/auth/policies.js';
 import { linkOrigins } from '../../../rpc/http/page-link.js';
 import type { Addresses } from '../../../rpc/request-context.js';
-import { unary } from '../../../rpc/route.js';
-import type { Routes } from '../../../rpc/route.js';
+import { unary, type Routes } from '../../../rpc/route.js';
 import { IntegrationService, JsonFieldsSchema } from '../../../api/holdfast/v1/integration_pb.js';
 import type * as api from '../../../api/holdfast/v1/integration_pb.js';
 import { webhookPath } from '../../../model/bots.js';

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
-import { noRules } from '../../../model/content/integrations.js';
-import type { AlertFields, AlertRule } from '../../../model/content/integrations.js';
+import { noRules, type AlertFields, type AlertRule } from '../../../model/content/integrations.js';
 import { judge } from './rules.js';
 
 const post: AlertRule = {

@@ -3,13 +3,13 @@
 import type { Time } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { windowAt } from '../../../chat/people/rotation.js';
-import { ruleLimits } from '../../../model/content/integrations.js';
-import type {
-  AlertFields,
-  AlertRule,
-  AlertRules,
-  JsonFields,
-  LabelCondition,
+import {
+  ruleLimits,
+  type AlertFields,
+  type AlertRule,
+  type AlertRules,
+  type JsonFields,
+  type LabelCondition,
 } from '../../../model/content/integrations.js';
 import { minutesPerWeek } from '../../../model/content/on-call.js';
 import { WallClock } from '../../../platform/time/wall-clock.js';

@@ -1,10 +1,15 @@
 import { z } from 'zod';
 import { keyIn } from '../../../chat/tables/partitions.js';
-import { defineRecord, kinds } from '../../../chat/tables/record.js';
-import type { RecordOf } from '../../../chat/tables/record.js';
+import { defineRecord, kinds, type RecordOf } from '../../../chat/tables/record.js';
 import { defineTable } from '../../../chat/tables/table.js';
-import { alertSeverities, ruleActions, ruleHours } from '../../../model/content/integrations.js';
-import type { AlertFields, AlertRules, JsonFields } from '../../../model/content/integrations.js';
+import {
+  alertSeverities,
+  ruleActions,
+  ruleHours,
+  type AlertFields,
+  type AlertRules,
+  type JsonFields,
+} from '../../../model/content/integrations.js';
 
 const { text, number, time, flag } = kinds;
 

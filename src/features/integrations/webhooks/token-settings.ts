@@ -2,11 +2,9 @@ import type { Caller } from '../../../chat/context/types.js';
 import { read } from '../../../chat/store-access/read-rows.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { BotToken } from '../../../model/bots.js';
-import { noJsonFields, noRules } from '../../../model/content/integrations.js';
-import type { IntegrationPaging } from '../../../model/content/integrations.js';
+import { noJsonFields, noRules, type IntegrationPaging } from '../../../model/content/integrations.js';
 import type { Store } from '../../../storage/kv/store.js';
-import { integrationTables } from './tables.js';
-import type { IntegrationRecord } from './tables.js';
+import { integrationTables, type IntegrationRecord } from './tables.js';
 
 /** All that decides what a token's requests do. */
 export type TokenSettings = IntegrationRecord & { readonly paging: IntegrationPaging };

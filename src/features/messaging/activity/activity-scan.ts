@@ -1,12 +1,10 @@
 import { yieldToEventLoop } from '../../../chat/concurrency/yield-to-event-loop.js';
 import { readLog } from '../../../chat/message-log/change-log.js';
-import { byPlace } from '../search/search-index.js';
-import type { Place } from '../search/search-index.js';
+import { byPlace, type Place } from '../search/search-index.js';
 import type { ThreadScope } from '../../../chat/threads/thread-reader.js';
 import { forGroups } from '../../../chat/threads/thread-readers.js';
 import type { ActivityReader, Candidate, Examined } from './activity-reader.js';
-import { IndexCursor } from './index-cursor.js';
-import type { Suggest } from './index-cursor.js';
+import { IndexCursor, type Suggest } from './index-cursor.js';
 import { RowCursors } from './row-cursors.js';
 
 /** With more new messages and changes than this, a new scan is less work. Change logs reach further back. */

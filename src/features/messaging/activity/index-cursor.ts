@@ -1,6 +1,5 @@
 import type { Time } from '../../../chat/context/types.js';
-import { SearchIndexError } from '../search/search-index.js';
-import type { IndexQuery, IndexResponse, Place } from '../search/search-index.js';
+import { SearchIndexError, type IndexQuery, type IndexResponse, type Place } from '../search/search-index.js';
 import type { ActivityReader, Examined } from './activity-reader.js';
 
 export type Suggest = (query: IndexQuery) => Promise<IndexResponse>;

@@ -1,7 +1,6 @@
 import { ActivityService } from '../../../api/holdfast/v1/activity_pb.js';
 import { session } from '../../../rpc/auth/policies.js';
-import { unary } from '../../../rpc/route.js';
-import type { Routes } from '../../../rpc/route.js';
+import { unary, type Routes } from '../../../rpc/route.js';
 import type { ActivityList } from './activity-list.js';
 
 const { method } = ActivityService;

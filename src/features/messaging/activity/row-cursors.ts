@@ -5,8 +5,7 @@ import { latestFirst } from '../../../chat/tables/latest-first.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { ThreadScope } from '../../../chat/threads/thread-reader.js';
 import { followedThreads } from '../../../chat/threads/thread-scans.js';
-import { isAmongRecipients } from './activity-reader.js';
-import type { ActivityReader, Examined } from './activity-reader.js';
+import { isAmongRecipients, type ActivityReader, type Examined } from './activity-reader.js';
 
 /** Number of cursors that advance together, and of the rows that each reads at first and at most. */
 const together = 32;

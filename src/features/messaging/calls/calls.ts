@@ -1,7 +1,11 @@
 import { createHmac } from 'node:crypto';
 import type { Core } from '../../../chat/chat-host.js';
-import { maxSignalBytes, maxCallMembers } from '../../../model/calls.js';
-import type { CallSettings, OwnCallSignal } from '../../../model/calls.js';
+import {
+  maxSignalBytes,
+  maxCallMembers,
+  type CallSettings,
+  type OwnCallSignal,
+} from '../../../model/calls.js';
 import { RateLimit } from '../../../chat/concurrency/rate-limit.js';
 import { isGroupId, requireUnencrypted } from '../../../chat/context/ids.js';
 import type { Caller } from '../../../chat/context/types.js';

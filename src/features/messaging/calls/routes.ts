@@ -1,8 +1,7 @@
 import { CallService, RingStateSchema } from '../../../api/holdfast/v1/call_pb.js';
 import { cachedSession, session } from '../../../rpc/auth/policies.js';
 import { decodeSeq } from '../../../rpc/codec/decode.js';
-import { unary } from '../../../rpc/route.js';
-import type { Routes } from '../../../rpc/route.js';
+import { unary, type Routes } from '../../../rpc/route.js';
 import { namesOf } from '../../../wire/enum-names.js';
 import type { CallRecords } from './call-records.js';
 import type { Calls } from './calls.js';

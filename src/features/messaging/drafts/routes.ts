@@ -1,8 +1,7 @@
 import { PersonalService } from '../../../api/holdfast/v1/personal_pb.js';
 import { session } from '../../../rpc/auth/policies.js';
 import { decodeSeq } from '../../../rpc/codec/decode.js';
-import { unary } from '../../../rpc/route.js';
-import type { Routes } from '../../../rpc/route.js';
+import { unary, type Routes } from '../../../rpc/route.js';
 import type { DraftStore } from './draft-store.js';
 import { encodeDraft } from './encode-draft.js';
 

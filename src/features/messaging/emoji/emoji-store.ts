@@ -5,20 +5,19 @@ import {
   maxCustomEmoji,
   maxEmojiBytes,
   maxEmojiSide,
+  type CustomEmoji,
 } from '../../../model/custom-emoji.js';
-import type { CustomEmoji } from '../../../model/custom-emoji.js';
 import { loadEmojiNames } from '../../../model/slack/emoji-names.js';
 import { isId } from '../../../chat/context/ids.js';
 import type { Caller, Page } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { readFile } from '../files/stored-file.js';
 import { assertNotSilenced, requireMember } from '../../../chat/people/restrictions.js';
-import type { EmojiRecord } from './tables.js';
 import type { Actor } from '../../../chat/service/staff.js';
 import { read, readRow } from '../../../chat/store-access/read-rows.js';
 import { emojiUse } from '../../../chat/tables/file-tables.js';
 import { emojiReasons } from './reasons.js';
-import { emojiTables } from './tables.js';
+import { emojiTables, type EmojiRecord } from './tables.js';
 
 const pageSize = 1_000;
 

@@ -1,7 +1,6 @@
 import { EmojiService } from '../../../api/holdfast/v1/emoji_pb.js';
 import { admin, session } from '../../../rpc/auth/policies.js';
-import { unary } from '../../../rpc/route.js';
-import type { Routes } from '../../../rpc/route.js';
+import { unary, type Routes } from '../../../rpc/route.js';
 import type { EmojiStore } from './emoji-store.js';
 
 const { method } = EmojiService;

@@ -1,7 +1,5 @@
-import { BlobError } from '../../../storage/blobs/blob-store.js';
-import type { BlobErrorCode } from '../../../storage/blobs/blob-store.js';
-import { ChatError } from '../../../chat/errors/chat-error.js';
-import type { FeatureReason, Reason } from '../../../chat/errors/chat-error.js';
+import { BlobError, type BlobErrorCode } from '../../../storage/blobs/blob-store.js';
+import { ChatError, type FeatureReason, type Reason } from '../../../chat/errors/chat-error.js';
 import { fileReasons } from './reasons.js';
 
 const reasons: Record<BlobErrorCode, Reason | FeatureReason> = {

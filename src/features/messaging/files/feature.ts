@@ -1,7 +1,6 @@
 import { defineFeature } from '../../define-feature.js';
 import { FileCollector } from './file-collector.js';
-import { noFiles } from './file-options.js';
-import type { FilesFeatureOptions } from './file-options.js';
+import { noFiles, type FilesFeatureOptions } from './file-options.js';
 import { FileQuota } from './file-quota.js';
 import { FileStore } from './file-store.js';
 import { quotaRows } from './export-lines.js';

@@ -8,8 +8,7 @@ import { previewFor } from '../../../chat/membership/access.js';
 import { emojiUse } from '../../../chat/tables/file-tables.js';
 import type { FilePlace } from './files.js';
 import { isGroupsPicture, isPersonsPicture } from './shown-pictures.js';
-import { readFile } from './stored-file.js';
-import type { StoredFile } from './stored-file.js';
+import { readFile, type StoredFile } from './stored-file.js';
 
 /** Decides who may read a file (G11). */
 export class FileAccess {

@@ -1,5 +1,4 @@
-import { FilePreview } from '../../../api/holdfast/v1/file_pb.js';
-import type { FilePlace as ApiPlace } from '../../../api/holdfast/v1/file_pb.js';
+import { FilePreview, type FilePlace as ApiPlace } from '../../../api/holdfast/v1/file_pb.js';
 import type { SentFiles } from '../../../chat/context/types.js';
 import { decodeSeq } from '../../../rpc/codec/decode.js';
 import { encodeFile } from '../../../rpc/codec/encode-files.js';

@@ -1,7 +1,6 @@
 import type { BlobStore } from '../../../storage/blobs/blob-store.js';
 import { noBlobs } from '../../../storage/blobs/no-blobs.js';
-import { noPictures } from './pictures.js';
-import type { Pictures } from './pictures.js';
+import { noPictures, type Pictures } from './pictures.js';
 
 export type FileLimits = {
   /** Maximum size of a file in bytes. */

@@ -1,7 +1,6 @@
 import { generationIn } from '../../../wire/generation.js';
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { create, toJson } from '@bufbuild/protobuf';
-import type { JsonValue } from '@bufbuild/protobuf';
+import { create, toJson, type JsonValue } from '@bufbuild/protobuf';
 import { codeToHttpStatus, errorToJsonBytes } from '@connectrpc/connect/protocol-connect';
 import { FilePreview, FileService, UploadResponseSchema } from '../../../api/holdfast/v1/file_pb.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
@@ -10,8 +9,7 @@ import type { OpenedFile } from './files.js';
 import { StoreError } from '../../../storage/kv/store-error.js';
 import { authenticate } from '../../../rpc/auth/authenticate.js';
 import { encodeFile } from '../../../rpc/codec/encode-files.js';
-import { endpoint } from '../../../rpc/http/endpoint.js';
-import type { Endpoint, HttpContext } from '../../../rpc/http/endpoint.js';
+import { endpoint, type Endpoint, type HttpContext } from '../../../rpc/http/endpoint.js';
 import type { Uses } from '../../../rpc/route.js';
 import { fileHeaders } from './file-headers.js';
 import { filesPath, tokenIn } from './file-paths.js';

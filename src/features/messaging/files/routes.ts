@@ -1,11 +1,10 @@
-import { create, toBinary } from '@bufbuild/protobuf';
-import type { MessageInitShape } from '@bufbuild/protobuf';
+import { create, toBinary, type MessageInitShape } from '@bufbuild/protobuf';
 import {
   DownloadResponseSchema,
   FileService,
   UploadRequestSchema,
+  type UploadRequest,
 } from '../../../api/holdfast/v1/file_pb.js';
-import type { UploadRequest } from '../../../api/holdfast/v1/file_pb.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import type { OpenedFile } from './files.js';
 import { decodeFileKind } from '../../../wire/content.js';
@@ -16,8 +15,7 @@ import { bytesField } from '../../../rpc/codec/data-bytes.js';
 import { linkPath } from './file-paths.js';
 import { generatorStream } from '../../../rpc/generator-stream.js';
 import { maxRequestBytes, parseBinary } from '../../../rpc/parse-request.js';
-import { stream, unary, upload } from '../../../rpc/route.js';
-import type { Routes } from '../../../rpc/route.js';
+import { stream, unary, upload, type Routes } from '../../../rpc/route.js';
 import { decodePlace, decodePreview, encodeSentFiles } from './file-codec.js';
 import type { FileStore } from './file-store.js';
 

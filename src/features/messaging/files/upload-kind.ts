@@ -1,6 +1,5 @@
 import { fallbackName } from '../../../model/content/fallback.js';
-import { fitsKind } from '../../../model/content/file-kind.js';
-import type { Media } from '../../../model/content/file-kind.js';
+import { fitsKind, type Media } from '../../../model/content/file-kind.js';
 import { legacyKindOfName } from '../../../model/content/legacy.js';
 import { cleanFileName } from '../../../model/file-name.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';

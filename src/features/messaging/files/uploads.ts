@@ -1,5 +1,4 @@
-import { blockBytes, chunkBytes } from '../../../storage/blobs/blob-store.js';
-import type { BlobStore, Chunk } from '../../../storage/blobs/blob-store.js';
+import { blockBytes, chunkBytes, type BlobStore, type Chunk } from '../../../storage/blobs/blob-store.js';
 import { contentOf } from '../../../storage/blobs/read-content.js';
 import type { ChatContext } from '../../../chat/context/chat-context.js';
 import { ownsFile } from '../../../chat/context/reach.js';
@@ -11,8 +10,7 @@ import { tables } from '../../../chat/tables/tables.js';
 import { asRefusal } from './blob-errors.js';
 import type { Pictures } from './pictures.js';
 import { fileReasons } from './reasons.js';
-import { fileView, readFile } from './stored-file.js';
-import type { StoredFile } from './stored-file.js';
+import { fileView, readFile, type StoredFile } from './stored-file.js';
 import { finalName } from './upload-kind.js';
 import { UploadWatchdog } from '../../../chat/concurrency/upload-watchdog.js';
 

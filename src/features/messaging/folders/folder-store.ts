@@ -1,6 +1,11 @@
 import type { Core } from '../../../chat/chat-host.js';
-import { folderNamed, maxFolderEntries, maxFolders } from '../../../model/folder.js';
-import type { Folder, FolderUpdate } from '../../../model/folder.js';
+import {
+  folderNamed,
+  maxFolderEntries,
+  maxFolders,
+  type Folder,
+  type FolderUpdate,
+} from '../../../model/folder.js';
 import { checkConversationId, isGroupId } from '../../../chat/context/ids.js';
 import type { Caller } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
@@ -10,8 +15,7 @@ import { read } from '../../../chat/store-access/read-rows.js';
 import type { Transaction } from '../../../chat/store-access/transaction.js';
 import { folderReasons } from './reasons.js';
 import { folderTables } from './tables.js';
-import { isFolderName, readFolders } from './stored-folders.js';
-import type { StoredFolder } from './stored-folders.js';
+import { isFolderName, readFolders, type StoredFolder } from './stored-folders.js';
 
 const prunedPerCommit = 200;
 

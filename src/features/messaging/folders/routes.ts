@@ -1,7 +1,6 @@
 import { FolderService } from '../../../api/holdfast/v1/folder_pb.js';
 import { session } from '../../../rpc/auth/policies.js';
-import { unary } from '../../../rpc/route.js';
-import type { Routes } from '../../../rpc/route.js';
+import { unary, type Routes } from '../../../rpc/route.js';
 import type { FolderStore } from './folder-store.js';
 
 const { method } = FolderService;

@@ -1,11 +1,9 @@
-import { maxFolderName } from '../../../model/folder.js';
-import type { Folder } from '../../../model/folder.js';
+import { maxFolderName, type Folder } from '../../../model/folder.js';
 import type { Store } from '../../../storage/kv/store.js';
 import { isVisible } from '../../../chat/people/profile-text.js';
 import { read } from '../../../chat/store-access/read-rows.js';
 import type { RowOf } from '../../../chat/tables/table.js';
-import type { FolderRecord } from './tables.js';
-import { folderTables } from './tables.js';
+import { folderTables, type FolderRecord } from './tables.js';
 
 export type StoredFolder = Folder & FolderRecord;
 

@@ -1,6 +1,5 @@
 import { defineFeature } from '../../define-feature.js';
-import { LinkPreviews } from './link-previews.js';
-import type { LinkReader } from './link-previews.js';
+import { LinkPreviews, type LinkReader } from './link-previews.js';
 import { linkPreviewRoutes } from './routes.js';
 
 type LinkPreviewsFeatureOptions = {

@@ -1,7 +1,6 @@
 import { PreviewService } from '../../../api/holdfast/v1/preview_pb.js';
 import { session } from '../../../rpc/auth/policies.js';
-import { unary } from '../../../rpc/route.js';
-import type { Routes } from '../../../rpc/route.js';
+import { unary, type Routes } from '../../../rpc/route.js';
 import type { LinkPreviews } from './link-previews.js';
 
 const { method } = PreviewService;

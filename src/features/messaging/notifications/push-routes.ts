@@ -1,7 +1,6 @@
 import { PushService } from '../../../api/holdfast/v1/push_pb.js';
 import { session } from '../../../rpc/auth/policies.js';
-import { unary } from '../../../rpc/route.js';
-import type { Routes } from '../../../rpc/route.js';
+import { unary, type Routes } from '../../../rpc/route.js';
 import type { PushStore } from './push/push-store.js';
 
 const { method } = PushService;

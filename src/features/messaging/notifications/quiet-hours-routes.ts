@@ -1,10 +1,8 @@
 import { timestampMs } from '@bufbuild/protobuf/wkt';
-import { QuietService } from '../../../api/holdfast/v1/quiet_pb.js';
-import type { QuietWeek } from '../../../api/holdfast/v1/quiet_pb.js';
+import { QuietService, type QuietWeek } from '../../../api/holdfast/v1/quiet_pb.js';
 import type { QuietHours, WeeklyHours } from '../../../model/quiet/quiet-hours.js';
 import { session } from '../../../rpc/auth/policies.js';
-import { unary } from '../../../rpc/route.js';
-import type { Routes } from '../../../rpc/route.js';
+import { unary, type Routes } from '../../../rpc/route.js';
 import type { QuietStore } from './quiet-hours/quiet-store.js';
 
 const { method } = QuietService;

@@ -1,8 +1,7 @@
 import type { Core } from '../../../chat/chat-host.js';
 import { readRowPages } from '../../../chat/store-access/read-rows.js';
 import { amount } from '../../../platform/text/amount.js';
-import { keptByRotation, removeSecret, rotationConcurrency } from '../../secrets/secret.js';
-import type { Secret } from '../../secrets/secret.js';
+import { keptByRotation, removeSecret, rotationConcurrency, type Secret } from '../../secrets/secret.js';
 import { mailTables } from './email/mail-tables.js';
 import { rotateMailSecrets } from './email/rotate-mail-secrets.js';
 import type { PushStore } from './push/push-store.js';

@@ -5,14 +5,17 @@ import type { Time } from '../../../chat/context/types.js';
 import { read, readRow } from '../../../chat/store-access/read-rows.js';
 import { transact } from '../../../chat/store-access/transaction.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { DurableTimers } from '../../../chat/tasks/durable-timers.js';
-import type { TimerOutcome } from '../../../chat/tasks/durable-timers.js';
+import { DurableTimers, type TimerOutcome } from '../../../chat/tasks/durable-timers.js';
 import { keysResetEmail, newDeviceEmail } from './email/email-templates.js';
 import type { Mailer } from './email/mailer.js';
 import type { Dispatch } from './outbox/dispatch.js';
 import type { Notification, Outbox } from './outbox/outbox.js';
-import { securityMethods, securityTables } from './security-tables.js';
-import type { SecurityEvent, SecurityTimer } from './security-tables.js';
+import {
+  securityMethods,
+  securityTables,
+  type SecurityEvent,
+  type SecurityTimer,
+} from './security-tables.js';
 
 const { securityNotice } = securityTables;
 

@@ -1,6 +1,5 @@
 import type { PushPayload } from '../../../model/push-payload.js';
-import { reminderTag } from '../../../model/reminder.js';
-import type { AnyReminder } from '../../../model/reminder.js';
+import { reminderTag, type AnyReminder } from '../../../model/reminder.js';
 import type { Core } from '../../../chat/chat-host.js';
 import { isSuspended } from '../../../chat/service/suspension.js';
 import { groupTitle } from '../notifications/content/group-title.js';

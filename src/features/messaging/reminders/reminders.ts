@@ -9,16 +9,16 @@ import { readRows } from '../../../chat/store-access/read-rows.js';
 import { transact } from '../../../chat/store-access/transaction.js';
 import type { RowRef } from '../../../chat/tables/table.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { DurableTimers } from '../../../chat/tasks/durable-timers.js';
-import type { TimerOutcome } from '../../../chat/tasks/durable-timers.js';
+import { DurableTimers, type TimerOutcome } from '../../../chat/tasks/durable-timers.js';
 import { clientIdPattern } from '../../../model/limits.js';
-import { isReminderText, maxReminders } from '../../../model/reminder.js';
-import type {
-  AnyReminderTarget,
-  Reminder,
-  ReminderRequest,
-  TextReminder,
-  TextReminderRequest,
+import {
+  isReminderText,
+  maxReminders,
+  type AnyReminderTarget,
+  type Reminder,
+  type ReminderRequest,
+  type TextReminder,
+  type TextReminderRequest,
 } from '../../../model/reminder.js';
 import { maxScheduleDelay } from '../../../model/scheduled.js';
 import type { KeyPart } from '../../../storage/kv/key-codec.js';
@@ -26,8 +26,7 @@ import type { Dispatch } from '../notifications/outbox/dispatch.js';
 import type { Outbox } from '../notifications/outbox/outbox.js';
 import { reminderReasons } from './reasons.js';
 import { ReminderPush } from './reminder-push.js';
-import { reminderTables } from './tables.js';
-import type { ReminderRecord } from './tables.js';
+import { reminderTables, type ReminderRecord } from './tables.js';
 
 const { reminder, textReminder, head, timer } = reminderTables;
 

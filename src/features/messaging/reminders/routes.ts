@@ -3,8 +3,7 @@ import { ReminderService } from '../../../api/holdfast/v1/reminder_pb.js';
 import { abridgerFor } from '../../../chat/message-views/abridged-teams.js';
 import { session } from '../../../rpc/auth/policies.js';
 import { decodeSeq } from '../../../rpc/codec/decode.js';
-import { unary } from '../../../rpc/route.js';
-import type { Routes } from '../../../rpc/route.js';
+import { unary, type Routes } from '../../../rpc/route.js';
 import type { Reminders } from './reminders.js';
 
 const { method } = ReminderService;

@@ -2,8 +2,7 @@ import { ScheduledService } from '../../../api/holdfast/v1/scheduled_pb.js';
 import type { ScheduledMessage } from '../../../model/scheduled.js';
 import { session } from '../../../rpc/auth/policies.js';
 import { decodeSeq, decodeTarget, decodeTime } from '../../../rpc/codec/decode.js';
-import { unary } from '../../../rpc/route.js';
-import type { Routes } from '../../../rpc/route.js';
+import { unary, type Routes } from '../../../rpc/route.js';
 import type { ScheduledStore } from './scheduled-store.js';
 
 const { method } = ScheduledService;

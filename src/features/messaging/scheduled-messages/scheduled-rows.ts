@@ -1,11 +1,9 @@
 import { read } from '../../../chat/store-access/read-rows.js';
-import { tryTransact } from '../../../chat/store-access/transaction.js';
-import type { Transaction } from '../../../chat/store-access/transaction.js';
+import { tryTransact, type Transaction } from '../../../chat/store-access/transaction.js';
 import type { ProfileRecord } from '../../../chat/tables/account-tables.js';
 import type { Store } from '../../../storage/kv/store.js';
 import { tables } from '../../../chat/tables/tables.js';
-import type { ScheduledRecord } from './tables.js';
-import { scheduledTables } from './tables.js';
+import { scheduledTables, type ScheduledRecord } from './tables.js';
 
 /** One scheduled message and what its commits check, from one snapshot. */
 export class ScheduledRows {

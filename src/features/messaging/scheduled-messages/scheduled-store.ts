@@ -1,7 +1,11 @@
 import type { Core } from '../../../chat/chat-host.js';
 import { requireUnencrypted } from '../../../chat/context/ids.js';
-import { maxScheduleDelay, maxScheduled } from '../../../model/scheduled.js';
-import type { ScheduledChange, ScheduledMessage } from '../../../model/scheduled.js';
+import {
+  maxScheduleDelay,
+  maxScheduled,
+  type ScheduledChange,
+  type ScheduledMessage,
+} from '../../../model/scheduled.js';
 import { checkedTitle } from '../../../chat/commits/threads/thread-title.js';
 import type { Caller, Target, Time } from '../../../chat/context/types.js';
 import { afterCommit } from '../../../chat/errors/after-commit.js';
@@ -10,8 +14,7 @@ import { checkText } from '../../../chat/message-log/message-text.js';
 import { callerProfile } from '../../../chat/people/account-lookup.js';
 import { assertNotSilenced } from '../../../chat/people/restrictions.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { scheduledTables, timerOf } from './tables.js';
-import type { ScheduledRecord } from './tables.js';
+import { scheduledTables, timerOf, type ScheduledRecord } from './tables.js';
 import { optimistically } from '../../../chat/store-access/optimistic.js';
 import { readRow, readRows } from '../../../chat/store-access/read-rows.js';
 import { scheduledReasons } from './reasons.js';

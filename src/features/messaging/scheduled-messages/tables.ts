@@ -1,8 +1,7 @@
 import { isoTime } from '../../../chat/context/iso-time.js';
 import type { Time } from '../../../chat/context/types.js';
 import { keyIn } from '../../../chat/tables/partitions.js';
-import { defineRecord, kinds } from '../../../chat/tables/record.js';
-import type { RecordOf } from '../../../chat/tables/record.js';
+import { defineRecord, kinds, type RecordOf } from '../../../chat/tables/record.js';
 import { defineTable } from '../../../chat/tables/table.js';
 
 const { text, number, time, flag, maybe, oneOf } = kinds;

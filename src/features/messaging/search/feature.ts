@@ -1,10 +1,8 @@
 import { defineFeature } from '../../define-feature.js';
-import { Indexer } from './indexer.js';
-import type { IndexerOptions } from './indexer.js';
+import { Indexer, type IndexerOptions } from './indexer.js';
 import { PreviewableGroups } from './previewable-groups.js';
 import { searchRoutes } from './routes.js';
-import { noIndex } from './search-index.js';
-import type { IndexQuery, IndexResponse, SearchIndex } from './search-index.js';
+import { noIndex, type IndexQuery, type IndexResponse, type SearchIndex } from './search-index.js';
 import { SearchStore, orUnavailable } from './search-store.js';
 
 export type SearchOptions = IndexerOptions & {

@@ -3,10 +3,13 @@ import { limits } from '../../../storage/kv/limits.js';
 import { StoreError } from '../../../storage/kv/store-error.js';
 import type { ReadRequest, Revision, Store } from '../../../storage/kv/store.js';
 import { isLogged, readLog } from '../../../chat/message-log/change-log.js';
-import { decodeLogEnd, logEndRows } from '../../../chat/message-log/log-ends.js';
-import type { LogHead } from '../../../chat/message-log/log-ends.js';
-import { decodeMessage, readMessages } from '../../../chat/message-log/message-log.js';
-import type { StoredMessage, Stretch } from '../../../chat/message-log/message-log.js';
+import { decodeLogEnd, logEndRows, type LogHead } from '../../../chat/message-log/log-ends.js';
+import {
+  decodeMessage,
+  readMessages,
+  type StoredMessage,
+  type Stretch,
+} from '../../../chat/message-log/message-log.js';
 import { read, readSnapshot } from '../../../chat/store-access/read-rows.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { IndexedMessage, IndexedPart, IndexWrite } from './search-index.js';

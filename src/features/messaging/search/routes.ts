@@ -4,8 +4,7 @@ import { MessageService } from '../../../api/holdfast/v1/message_pb.js';
 import type { IndexQuery, IndexResponse } from './search-index.js';
 import { runningNode, session } from '../../../rpc/auth/policies.js';
 import { encodeSummary } from '../../../rpc/codec/encode-group.js';
-import { unary } from '../../../rpc/route.js';
-import type { Routes } from '../../../rpc/route.js';
+import { unary, type Routes } from '../../../rpc/route.js';
 import type { SearchStore } from './search-store.js';
 
 type Services = {

@@ -1,6 +1,5 @@
 import type { Core } from '../../../chat/chat-host.js';
-import { parseSearch } from '../../../model/search-query.js';
-import type { SearchNode } from '../../../model/search-query.js';
+import { parseSearch, type SearchNode } from '../../../model/search-query.js';
 import { withLiteralDashes, withLiteralNames } from '../../../model/search/literal-terms.js';
 import { hasInvalidOr, rankedCount } from '../../../model/search/message-matcher.js';
 import type { TextMatcher } from '../../../model/search/text-matcher.js';
@@ -20,11 +19,9 @@ import type { SearchHit, SearchResults } from '../../../model/types.js';
 import type { Indexer } from './indexer.js';
 import type { PreviewableGroups } from './previewable-groups.js';
 import { searchReasons } from './reasons.js';
-import { SearchIndexError } from './search-index.js';
-import type { IndexResponse, IndexQuery, Place } from './search-index.js';
-import type { Wanted } from './search-scope.js';
+import { SearchIndexError, type IndexResponse, type IndexQuery, type Place } from './search-index.js';
 import type { SearchRequest } from './search-request.js';
-import { SearchScope } from './search-scope.js';
+import { SearchScope, type Wanted } from './search-scope.js';
 import { searchedTexts } from './searched-texts.js';
 
 const maxQuery = 1_000;

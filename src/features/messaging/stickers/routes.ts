@@ -1,8 +1,7 @@
 import { StickerService } from '../../../api/holdfast/v1/sticker_pb.js';
 import { session } from '../../../rpc/auth/policies.js';
 import { encodeFile } from '../../../rpc/codec/encode-files.js';
-import { unary } from '../../../rpc/route.js';
-import type { Routes } from '../../../rpc/route.js';
+import { unary, type Routes } from '../../../rpc/route.js';
 import { decodePlace } from '../files/file-codec.js';
 import type { StickerStore } from './sticker-store.js';
 

@@ -8,15 +8,13 @@ import { fileView, readFile } from '../files/stored-file.js';
 import { callerProfile } from '../../../chat/people/account-lookup.js';
 import { toFile } from '../../../chat/tables/attached-file.js';
 import { readRow, readRows } from '../../../chat/store-access/read-rows.js';
-import { transact } from '../../../chat/store-access/transaction.js';
-import type { Transaction } from '../../../chat/store-access/transaction.js';
+import { transact, type Transaction } from '../../../chat/store-access/transaction.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { Revision } from '../../../storage/kv/store.js';
 import type { FileStore } from '../files/file-store.js';
 import { fileReasons } from '../files/reasons.js';
 import { stickerReasons } from './reasons.js';
-import { StickerNotes } from './sticker-notes.js';
-import type { StickerNote } from './sticker-notes.js';
+import { StickerNotes, type StickerNote } from './sticker-notes.js';
 import { stickerTables } from './tables.js';
 
 /** Stickers that are taken over from notes can exceed this. */

@@ -1,6 +1,12 @@
 import { createHash } from 'node:crypto';
-import { defineRecord, kinds, optionalSince, since } from '../../../chat/tables/record.js';
-import type { RecordOf, RecordType } from '../../../chat/tables/record.js';
+import {
+  defineRecord,
+  kinds,
+  optionalSince,
+  since,
+  type RecordOf,
+  type RecordType,
+} from '../../../chat/tables/record.js';
 import { hour } from '../../../platform/time/durations.js';
 
 const { text, number, time, flag, listOf, oneOf } = kinds;

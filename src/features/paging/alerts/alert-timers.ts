@@ -12,16 +12,13 @@ import type { Background } from '../../../chat/tasks/background.js';
 import { SingletonJob } from '../../../chat/tasks/singleton-job.js';
 import { hour } from '../../../platform/time/durations.js';
 import { withReadBarrier } from '../../../storage/kv/read-barrier.js';
-import type { ChangeBatch } from '../../../storage/kv/store.js';
+import type { ChangeBatch, Key } from '../../../storage/kv/store.js';
 import { botCaller } from '../../integrations/bots/accounts/bot-caller.js';
-import { alertLifetime, isUnfinished } from './alert-record.js';
+import { alertLifetime, isUnfinished, type AlertRecord } from './alert-record.js';
 import type { Alerts } from './alerts.js';
 import { isPassing } from './is-passing.js';
 import type { OwnerNotices } from './owner-notices.js';
-import { alertTables } from './tables.js';
-import type { AlertRow } from './tables.js';
-import type { AlertRecord } from './alert-record.js';
-import type { Key } from '../../../storage/kv/store.js';
+import { alertTables, type AlertRow } from './tables.js';
 
 type Dependencies = Pick<Core, 'context' | 'isMyTurn'> & {
   readonly alerts: Alerts;

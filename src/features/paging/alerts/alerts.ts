@@ -15,21 +15,23 @@ import { never } from '../../integrations/bots/accounts/bot-tokens.js';
 import type { Report } from './alert-event.js';
 import { unmarked } from './alert-notes.js';
 import { AlertPages } from './alert-pages.js';
-import { blankAlert, hashOf, isUnfinished } from './alert-record.js';
-import type { AlertRecord } from './alert-record.js';
+import { blankAlert, hashOf, isUnfinished, type AlertRecord } from './alert-record.js';
 import { AlertRoom } from './alert-room.js';
 import type { AlertSender } from './alert-sender.js';
-import { AlertSteps } from './alert-steps.js';
-import type { StepDependencies } from './alert-steps.js';
-import { afterDoubtfulRecovery, afterTime, decide, recoveryWithoutText, release } from './decide.js';
-import type { Facts } from './decide.js';
-import { findAlert } from './find-alert.js';
-import type { FoundAlert } from './find-alert.js';
+import { AlertSteps, type StepDependencies } from './alert-steps.js';
+import {
+  afterDoubtfulRecovery,
+  afterTime,
+  decide,
+  recoveryWithoutText,
+  release,
+  type Facts,
+} from './decide.js';
+import { findAlert, type FoundAlert } from './find-alert.js';
 import { HeldAlerts } from './held-alerts.js';
 import { endsAnyOutage } from './outage-order.js';
 import { SenderQueue } from './sender-queue.js';
-import { alertTables } from './tables.js';
-import type { AlertRow } from './tables.js';
+import { alertTables, type AlertRow } from './tables.js';
 import type { Core } from '../../../chat/chat-host.js';
 import { requireWritable } from '../../../chat/membership/group-permissions.js';
 

@@ -2,11 +2,9 @@ import type { ChatContext } from '../../../chat/context/chat-context.js';
 import { read, readRows } from '../../../chat/store-access/read-rows.js';
 import { deleteRows, transact } from '../../../chat/store-access/transaction.js';
 import type { RowOf } from '../../../chat/tables/table.js';
-import { mergedBetween } from './merged-alerts.js';
-import type { Storm } from './merged-alerts.js';
+import { mergedBetween, type Storm } from './merged-alerts.js';
 import { alertLifetime } from './alert-record.js';
-import { alertTables } from './tables.js';
-import type { StormId } from './tables.js';
+import { alertTables, type StormId } from './tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 
 const { covered, merged } = alertTables;

@@ -9,8 +9,7 @@ import { fitText } from '../../integrations/bots/payloads/fit-text.js';
 import type { AlertEvent, Report } from './alert-event.js';
 import { hashes, joined } from './alert-ids.js';
 import { headings, markedAsWaiting, recoveredText } from './alert-notes.js';
-import { alertLifetime, blankAlert, hashOf, retryTime } from './alert-record.js';
-import type { AlertRecord } from './alert-record.js';
+import { alertLifetime, blankAlert, hashOf, retryTime, type AlertRecord } from './alert-record.js';
 import { isLateTrigger, sourceTimes, subjectOfRecovery } from './outage-order.js';
 
 export type Facts = {

@@ -2,11 +2,9 @@ import type { Store } from '../../../storage/kv/store.js';
 import { readRows } from '../../../chat/store-access/read-rows.js';
 import type { RefOf } from '../../../chat/tables/table.js';
 import type { AlertEvent, Report } from './alert-event.js';
-import { hashOf } from './alert-record.js';
-import type { AlertRecord } from './alert-record.js';
+import { hashOf, type AlertRecord } from './alert-record.js';
 import type { AlertSender } from './alert-sender.js';
-import { alertTables } from './tables.js';
-import type { AlertRow } from './tables.js';
+import { alertTables, type AlertRow } from './tables.js';
 
 /** `free`: the place for a new record. Equal reports choose the same place. */
 export type FoundAlert = {

@@ -1,15 +1,13 @@
 import type { ChatContext } from '../../../chat/context/chat-context.js';
 import type { Message } from '../../../chat/context/types.js';
 import { read, readRows } from '../../../chat/store-access/read-rows.js';
-import { deleteRows, transact } from '../../../chat/store-access/transaction.js';
-import type { Transaction } from '../../../chat/store-access/transaction.js';
+import { deleteRows, transact, type Transaction } from '../../../chat/store-access/transaction.js';
 import type { RefOf, RowOf, RowRange } from '../../../chat/tables/table.js';
 import { stormLimits } from '../../../model/bots.js';
 import type { UrgentState } from '../../../model/content/urgent.js';
 import { hour } from '../../../platform/time/durations.js';
 import { hashOf } from './alert-record.js';
-import { alertTables } from './tables.js';
-import type { StormId } from './tables.js';
+import { alertTables, type StormId } from './tables.js';
 
 export type Storm = RowOf<typeof alertTables.storm>;
 

@@ -1,5 +1,4 @@
-import { endedByRestore } from '../../secrets/secret.js';
-import type { Secret } from '../../secrets/secret.js';
+import { endedByRestore, type Secret } from '../../secrets/secret.js';
 import { alertTables } from './tables.js';
 
 export const alertSecrets: readonly Secret[] = [

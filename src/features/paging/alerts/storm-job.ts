@@ -5,8 +5,7 @@ import { SingletonJob } from '../../../chat/tasks/singleton-job.js';
 import { hour } from '../../../platform/time/durations.js';
 import { withReadBarrier } from '../../../storage/kv/read-barrier.js';
 import type { ChangeBatch } from '../../../storage/kv/store.js';
-import { StormPages } from './storm-pages.js';
-import type { StormDependencies } from './storm-pages.js';
+import { StormPages, type StormDependencies } from './storm-pages.js';
 import { alertTables } from './tables.js';
 
 /** Milliseconds between runs. */

@@ -1,8 +1,6 @@
 import { keyIn } from '../../../chat/tables/partitions.js';
-import { defineRecord, kinds } from '../../../chat/tables/record.js';
-import type { RecordOf } from '../../../chat/tables/record.js';
-import { defineTable } from '../../../chat/tables/table.js';
-import type { RowOf } from '../../../chat/tables/table.js';
+import { defineRecord, kinds, type RecordOf } from '../../../chat/tables/record.js';
+import { defineTable, type RowOf } from '../../../chat/tables/table.js';
 import { alertSourceKinds } from '../../../model/content/monitors.js';
 import { alertRecord } from './alert-record.js';
 

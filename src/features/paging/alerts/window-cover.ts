@@ -2,8 +2,7 @@ import type { ChatContext } from '../../../chat/context/chat-context.js';
 import { systemAccountId } from '../../../chat/context/system-ids.js';
 import type { Time } from '../../../chat/context/types.js';
 import { readRows } from '../../../chat/store-access/read-rows.js';
-import { alertTables } from './tables.js';
-import type { WindowRecord } from './tables.js';
+import { alertTables, type WindowRecord } from './tables.js';
 
 /** Where an alert comes from. `monitorId`: the heartbeat monitor for which the bot posts, if any. */
 export type AlertOrigin = { readonly botId: string; readonly monitorId?: string | undefined };

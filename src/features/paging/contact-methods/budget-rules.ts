@@ -2,8 +2,7 @@
 // (docs/development/design/notifications.md#the-budget).
 import { createHash } from 'node:crypto';
 import type { Time } from '../../../chat/context/types.js';
-import { contactLimits } from '../../../model/content/contact-methods.js';
-import type { PagingSettings } from '../../../model/content/contact-methods.js';
+import { contactLimits, type PagingSettings } from '../../../model/content/contact-methods.js';
 import type { ContactKind } from '../../../model/content/urgent-timeline.js';
 import { day, minute } from '../../../platform/time/durations.js';
 import type { Quota } from './paging-providers.js';

@@ -5,8 +5,16 @@ import { transact } from '../../../chat/store-access/transaction.js';
 import type { PagingSettings } from '../../../model/content/contact-methods.js';
 import type { ContactKind } from '../../../model/content/urgent-timeline.js';
 import { day, minute } from '../../../platform/time/durations.js';
-import { holdOf, isLow, sendAllowances, slotsWithin, workspace } from './budget-rules.js';
-import type { Allowance, Hold, SendClass } from './budget-rules.js';
+import {
+  holdOf,
+  isLow,
+  sendAllowances,
+  slotsWithin,
+  workspace,
+  type Allowance,
+  type Hold,
+  type SendClass,
+} from './budget-rules.js';
 import type { Recipient } from './contact-rows.js';
 import type { PagingProviders } from './paging-providers.js';
 import { ProviderBudget } from './provider-budget.js';

@@ -1,7 +1,12 @@
 import { serverMessages } from '../../../model/i18n/server-messages.js';
 import { day } from '../../../platform/time/durations.js';
-import { readAllRecipients, readContacts, readPagingSettings, updateMethod } from './contact-rows.js';
-import type { Recipient } from './contact-rows.js';
+import {
+  readAllRecipients,
+  readContacts,
+  readPagingSettings,
+  updateMethod,
+  type Recipient,
+} from './contact-rows.js';
 import type { SendName } from './contact-tokens.js';
 import type { ContactKind, PageState, PagingCallbacks, SpokenReply } from './paging-providers.js';
 import { pagesMeant, parseReply } from './reply-codes.js';

@@ -5,15 +5,26 @@ import { callerProfile } from '../../../chat/people/account-lookup.js';
 import { clearRange } from '../../../chat/store-access/clear-range.js';
 import { read } from '../../../chat/store-access/read-rows.js';
 import { transact } from '../../../chat/store-access/transaction.js';
-import { contactAddress, contactLimits } from '../../../model/content/contact-methods.js';
-import type { Contacts, ContactsUpdate, NewContactMethod } from '../../../model/content/contact-methods.js';
+import {
+  contactAddress,
+  contactLimits,
+  type Contacts,
+  type ContactsUpdate,
+  type NewContactMethod,
+} from '../../../model/content/contact-methods.js';
 import type { ContactKind, DeliveryResult } from '../../../model/content/urgent-timeline.js';
 import type { ServerLanguage } from '../../../model/i18n/server-messages.js';
 import { day } from '../../../platform/time/durations.js';
 import type { DevicePush } from '../../messaging/notifications/push/device-push.js';
 import { codeAllowances, isPhone } from './budget-rules.js';
-import { hasMoved, noContacts, readContacts, readPagingSettings, updateMethod } from './contact-rows.js';
-import type { Recipient } from './contact-rows.js';
+import {
+  hasMoved,
+  noContacts,
+  readContacts,
+  readPagingSettings,
+  updateMethod,
+  type Recipient,
+} from './contact-rows.js';
 import { resultOf } from './contact-sender.js';
 import { codeWords, testWords } from './contact-texts.js';
 import { phoneNumberOf } from './phone-number.js';
@@ -22,8 +33,7 @@ import { contactReasons } from './reasons.js';
 import { randomDigits } from './reply-codes.js';
 import type { RungSenderDependencies } from './rung-sender.js';
 import type { StoredProviders } from './stored-providers.js';
-import { contactTables } from './tables.js';
-import type { ContactsRecord, StoredMethod } from './tables.js';
+import { contactTables, type ContactsRecord, type StoredMethod } from './tables.js';
 
 /** Milliseconds for which a verification code can be entered. */
 const codeLifetime = 3_600_000;

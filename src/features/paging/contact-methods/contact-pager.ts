@@ -8,16 +8,12 @@ import { withReadBarrier } from '../../../storage/kv/read-barrier.js';
 import type { Change, ChangeBatch } from '../../../storage/kv/store.js';
 import { allOf } from '../../messaging/notifications/outbox/attempts.js';
 import { verifiedIn } from './contact-rows.js';
-import { keyOf } from './ladder-rows.js';
-import type { LadderName } from './ladder-rows.js';
+import { keyOf, type LadderName } from './ladder-rows.js';
 import { isStanding } from './ladder-rules.js';
 import { Ladders } from './ladders.js';
-import { pageKey } from './page-source.js';
-import type { OpenPage, PageName, PageSource } from './page-source.js';
-import { RungSender } from './rung-sender.js';
-import type { OthersOf, RungSenderDependencies } from './rung-sender.js';
-import { contactTables } from './tables.js';
-import type { LadderRecord } from './tables.js';
+import { pageKey, type OpenPage, type PageName, type PageSource } from './page-source.js';
+import { RungSender, type OthersOf, type RungSenderDependencies } from './rung-sender.js';
+import { contactTables, type LadderRecord } from './tables.js';
 
 /** Milliseconds between two looks at a ladder on which nothing is due, and between two polls. */
 const lookInterval = 10_000;

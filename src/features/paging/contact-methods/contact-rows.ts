@@ -1,10 +1,8 @@
 import { readRow, readRows } from '../../../chat/store-access/read-rows.js';
 import { transact } from '../../../chat/store-access/transaction.js';
-import { defaultPagingSettings } from '../../../model/content/contact-methods.js';
-import type { PagingSettings } from '../../../model/content/contact-methods.js';
+import { defaultPagingSettings, type PagingSettings } from '../../../model/content/contact-methods.js';
 import type { Store } from '../../../storage/kv/store.js';
-import { contactTables } from './tables.js';
-import type { ContactsRecord, StoredMethod } from './tables.js';
+import { contactTables, type ContactsRecord, type StoredMethod } from './tables.js';
 
 type Reader = Pick<Store, 'read'>;
 

@@ -11,11 +11,9 @@ import { outsideRequest, withReadBarrier } from '../../../storage/kv/read-barrie
 import type { ContactSender } from './contact-sender.js';
 import type { SendName } from './contact-tokens.js';
 import { rungAfter, rungOf, withRung, withResend } from './ladder-rules.js';
-import { pageNamed } from './page-source.js';
-import type { PageName, PageSource } from './page-source.js';
+import { pageNamed, type PageName, type PageSource } from './page-source.js';
 import type { PageState } from './paging-providers.js';
-import { contactTables } from './tables.js';
-import type { LadderRecord, Rung } from './tables.js';
+import { contactTables, type LadderRecord, type Rung } from './tables.js';
 
 /** Milliseconds between the tries to write to a timeline. */
 const retryDelays = [100, 1_000, 5_000, 30_000] as const;

@@ -8,13 +8,11 @@ import type { ContactKind } from '../../../model/content/urgent-timeline.js';
 import { withReadBarrier } from '../../../storage/kv/read-barrier.js';
 import { allOf, followPeriod } from '../../messaging/notifications/outbox/attempts.js';
 import { readContacts, recipientsIn, verifiedIn } from './contact-rows.js';
-import { keyOf } from './ladder-rows.js';
-import type { LadderName } from './ladder-rows.js';
+import { keyOf, type LadderName } from './ladder-rows.js';
 import { dueTimeOf, isStanding, rungOf } from './ladder-rules.js';
 import type { OpenPage } from './page-source.js';
 import type { OthersOf, RungSender, RungSenderDependencies } from './rung-sender.js';
-import { contactTables } from './tables.js';
-import type { LadderRecord, Rung } from './tables.js';
+import { contactTables, type LadderRecord, type Rung } from './tables.js';
 
 /** Milliseconds after a send for which a failed cancellation is repeated. Pushover repeats for 3 hours at most. */
 const cancelPeriod = 3 * 3_600_000;

@@ -1,12 +1,10 @@
 import type { NoticeKind } from '../../../model/notice.js';
 import { outsideRequest } from '../../../storage/kv/read-barrier.js';
-import { allOf } from '../../messaging/notifications/outbox/attempts.js';
-import type { Destination } from '../../messaging/notifications/outbox/attempts.js';
+import { allOf, type Destination } from '../../messaging/notifications/outbox/attempts.js';
 import type { Dispatch } from '../../messaging/notifications/outbox/dispatch.js';
 import type { NoticePager, PagedNotice } from '../notices/notice-sender.js';
 import { isPhone } from './budget-rules.js';
-import { hasMoved, readContacts, readPagingSettings, recipientsIn } from './contact-rows.js';
-import type { Recipient } from './contact-rows.js';
+import { hasMoved, readContacts, readPagingSettings, recipientsIn, type Recipient } from './contact-rows.js';
 import { noticeWords } from './contact-texts.js';
 import type { RungSenderDependencies } from './rung-sender.js';
 

@@ -6,8 +6,9 @@ import {
   defaultPagingSettings,
   maxPagingLimits,
   pagingSettingNames,
+  type PagingStatus,
+  type PagingUpdate,
 } from '../../../model/content/contact-methods.js';
-import type { PagingStatus, PagingUpdate } from '../../../model/content/contact-methods.js';
 import type { ProviderHealth } from './provider-health.js';
 import { contactReasons } from './reasons.js';
 import type { StoredProviders } from './stored-providers.js';

@@ -1,9 +1,7 @@
-import { delayOf, dueAfter } from '../../../chat/concurrency/rate-limit.js';
-import type { Rate } from '../../../chat/concurrency/rate-limit.js';
+import { delayOf, dueAfter, type Rate } from '../../../chat/concurrency/rate-limit.js';
 import { within } from '../../../chat/concurrency/within.js';
 import { hour, minute } from '../../../platform/time/durations.js';
-import { isReserveOnly, limitedDelay, reserveOf } from './budget-rules.js';
-import type { SendClass } from './budget-rules.js';
+import { isReserveOnly, limitedDelay, reserveOf, type SendClass } from './budget-rules.js';
 import type { Quota } from './paging-providers.js';
 
 /** Milliseconds after which a send reads the quota again, because other nodes and programs use it too. */

@@ -9,18 +9,15 @@ import type {
   ProviderState,
   WatchedProvider,
 } from '../../../model/content/contact-methods.js';
-import { contactKinds } from '../../../model/content/urgent-timeline.js';
-import type { ContactKind } from '../../../model/content/urgent-timeline.js';
+import { contactKinds, type ContactKind } from '../../../model/content/urgent-timeline.js';
 import { timeoutSignal } from '../../../platform/jobs/timeout-signal.js';
 import { day, minute } from '../../../platform/time/durations.js';
 import type { ChangeBatch } from '../../../storage/kv/store.js';
 import { countWithin, isPhone, isReserveOnly, workspace, workspaceLimit } from './budget-rules.js';
 import type { Budget } from './budget.js';
-import { noteServer, readAllRecipients, readPagingSettings } from './contact-rows.js';
-import type { Recipient } from './contact-rows.js';
+import { noteServer, readAllRecipients, readPagingSettings, type Recipient } from './contact-rows.js';
 import type { PagingFailure, PagingProviders } from './paging-providers.js';
-import { contactTables } from './tables.js';
-import type { ProviderRecord, UsageRecord } from './tables.js';
+import { contactTables, type ProviderRecord, type UsageRecord } from './tables.js';
 
 /** Consecutive failures that make an outage. */
 const minFailures = 2;

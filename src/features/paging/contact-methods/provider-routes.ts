@@ -1,10 +1,8 @@
-import { PagingProviderService } from '../../../api/holdfast/v1/paging_provider_pb.js';
-import type { PagingProvider } from '../../../api/holdfast/v1/paging_provider_pb.js';
+import { PagingProviderService, type PagingProvider } from '../../../api/holdfast/v1/paging_provider_pb.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import type { ProviderName } from '../../../model/content/provider-setup.js';
 import { admin, provenAdmin } from '../../../rpc/auth/policies.js';
-import { unary } from '../../../rpc/route.js';
-import type { Routes } from '../../../rpc/route.js';
+import { unary, type Routes } from '../../../rpc/route.js';
 import { decodeProviderSettings, pagingProviderNames } from '../../../wire/provider-setup.js';
 import type { ProviderStore } from './provider-store.js';
 import { contactReasons } from './reasons.js';

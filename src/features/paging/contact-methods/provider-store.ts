@@ -14,16 +14,17 @@ import {
   senderPattern,
   trimProviderUrl,
   usualProviderUrls,
+  type ProviderName,
+  type ProviderSettings,
+  type ProviderSetup,
 } from '../../../model/content/provider-setup.js';
-import type { ProviderName, ProviderSettings, ProviderSetup } from '../../../model/content/provider-setup.js';
 import type { Notices } from '../notices/notices.js';
 import { noteServer, readAllRecipients } from './contact-rows.js';
 import type { PagingProviders } from './paging-providers.js';
 import { phoneNumberOf } from './phone-number.js';
 import type { ProviderHealth } from './provider-health.js';
 import { contactReasons } from './reasons.js';
-import { placesOf, secretOf } from './stored-providers.js';
-import type { StoredProviders } from './stored-providers.js';
+import { placesOf, secretOf, type StoredProviders } from './stored-providers.js';
 import { contactTables } from './tables.js';
 
 /** Characters in each field. */

@@ -1,8 +1,7 @@
 import { ContactService } from '../../../api/holdfast/v1/contact_pb.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { admin, session } from '../../../rpc/auth/policies.js';
-import { unary } from '../../../rpc/route.js';
-import type { Routes } from '../../../rpc/route.js';
+import { unary, type Routes } from '../../../rpc/route.js';
 import { contactKindNames, encodePagingStatus } from '../../../wire/contact-methods.js';
 import type { ContactMethods } from './contact-methods.js';
 import type { PagingAdmin } from './paging-admin.js';

@@ -4,14 +4,11 @@ import type { DeliveryResult } from '../../../model/content/urgent-timeline.js';
 import { allOf } from '../../messaging/notifications/outbox/attempts.js';
 import { callGap, isPhone } from './budget-rules.js';
 import type { Budget } from './budget.js';
-import { hasMoved, readPagingSettings } from './contact-rows.js';
-import type { Recipient } from './contact-rows.js';
-import { resultOf } from './contact-sender.js';
-import type { ContactSender } from './contact-sender.js';
+import { hasMoved, readPagingSettings, type Recipient } from './contact-rows.js';
+import { resultOf, type ContactSender } from './contact-sender.js';
 import { pageWords } from './contact-texts.js';
 import type { ContactTokens } from './contact-tokens.js';
-import { keyOf } from './ladder-rows.js';
-import type { LadderName, LadderRows } from './ladder-rows.js';
+import { keyOf, type LadderName, type LadderRows } from './ladder-rows.js';
 import {
   isHeld,
   isUnheard,
@@ -22,8 +19,7 @@ import {
   withRung,
 } from './ladder-rules.js';
 import type { OpenPage } from './page-source.js';
-import { ntfyReference } from './paging-providers.js';
-import type { PagingProviders } from './paging-providers.js';
+import { ntfyReference, type PagingProviders } from './paging-providers.js';
 import { replyCodeFor } from './reply-codes.js';
 import type { LadderRecord, Rung } from './tables.js';
 

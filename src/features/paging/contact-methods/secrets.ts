@@ -1,6 +1,5 @@
 import { amount } from '../../../platform/text/amount.js';
-import { keptByRotation } from '../../secrets/secret.js';
-import type { Secret } from '../../secrets/secret.js';
+import { keptByRotation, type Secret } from '../../secrets/secret.js';
 import { readAllRecipients } from './contact-rows.js';
 import { contactTables } from './tables.js';
 

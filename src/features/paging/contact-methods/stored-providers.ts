@@ -1,11 +1,9 @@
 import type { ChatContext } from '../../../chat/context/chat-context.js';
 import { readSnapshot } from '../../../chat/store-access/read-rows.js';
 import { RowFollower } from '../../../chat/tasks/row-follower.js';
-import { providerLoginOf, providerNames } from '../../../model/content/provider-setup.js';
-import type { ProviderName } from '../../../model/content/provider-setup.js';
+import { providerLoginOf, providerNames, type ProviderName } from '../../../model/content/provider-setup.js';
 import type { PagingProviders, ProviderLogin } from './paging-providers.js';
-import { contactTables } from './tables.js';
-import type { SecretRecord, SetupRecord } from './tables.js';
+import { contactTables, type SecretRecord, type SetupRecord } from './tables.js';
 
 export function placesOf(provider: ProviderName) {
   return [contactTables.providerSetup.at(provider), contactTables.providerSecret.at(provider)] as const;

@@ -1,13 +1,18 @@
 import type { Time } from '../../../chat/context/types.js';
 import { keyIn } from '../../../chat/tables/partitions.js';
-import { defineRecord, kinds } from '../../../chat/tables/record.js';
-import type { RecordOf } from '../../../chat/tables/record.js';
+import { defineRecord, kinds, type RecordOf } from '../../../chat/tables/record.js';
 import { fieldsOf } from '../../../chat/tables/stored-content.js';
 import { defineTable } from '../../../chat/tables/table.js';
 import type { ContactTest, PagingSettings } from '../../../model/content/contact-methods.js';
 import type { ProviderName, ProviderSettings } from '../../../model/content/provider-setup.js';
-import { attemptStages, contactKinds, deliveryResults } from '../../../model/content/urgent-timeline.js';
-import type { AttemptLabel, ContactKind, DeliveryResult } from '../../../model/content/urgent-timeline.js';
+import {
+  attemptStages,
+  contactKinds,
+  deliveryResults,
+  type AttemptLabel,
+  type ContactKind,
+  type DeliveryResult,
+} from '../../../model/content/urgent-timeline.js';
 
 const { text, number, time, flag, listOf, maybe, oneOf } = kinds;
 

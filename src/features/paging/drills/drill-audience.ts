@@ -12,8 +12,7 @@ import { drillLimits } from '../../../model/drill.js';
 import type { Store } from '../../../storage/kv/store.js';
 import { updateRow } from './drill-rows.js';
 import { drillReasons } from './reasons.js';
-import { drillTables } from './tables.js';
-import type { DrillAudience, DrillRecord } from './tables.js';
+import { drillTables, type DrillAudience, type DrillRecord } from './tables.js';
 
 /** The people with active accounts, a page at a time. */
 export async function* activePeople(store: Store): AsyncGenerator<readonly AccountRecord[]> {

@@ -1,12 +1,10 @@
 import { read, readRows } from '../../../chat/store-access/read-rows.js';
 import { deleteRows, transact } from '../../../chat/store-access/transaction.js';
-import { RowRange } from '../../../chat/tables/table.js';
-import type { RowRef } from '../../../chat/tables/table.js';
+import { RowRange, type RowRef } from '../../../chat/tables/table.js';
 import type { DrillDelivery } from '../../../model/drill.js';
 import type { KeyPart } from '../../../storage/kv/key-codec.js';
 import type { Store } from '../../../storage/kv/store.js';
-import { drillTables } from './tables.js';
-import type { DrillRecord, DrillResultRecord, DrillAudience } from './tables.js';
+import { drillTables, type DrillRecord, type DrillResultRecord, type DrillAudience } from './tables.js';
 
 type Reader = Pick<Store, 'read'>;
 

@@ -8,8 +8,7 @@ import type { Dispatch } from '../../messaging/notifications/outbox/dispatch.js'
 import type { Outbox } from '../../messaging/notifications/outbox/outbox.js';
 import type { DrillChannel, DrillChannels } from './drill-channels.js';
 import { forgetResult, readDeliveries } from './drill-rows.js';
-import { drillTables } from './tables.js';
-import type { DrillRecord, DrillResultRecord } from './tables.js';
+import { drillTables, type DrillRecord, type DrillResultRecord } from './tables.js';
 
 const repeatInterval = defaultPolicy.repeatSeconds * 1_000;
 const lastAttempt = Math.ceil(drillLimits.ringPeriod / repeatInterval);

@@ -11,8 +11,7 @@ import { listAudience } from './drill-audience.js';
 import type { DrillChannels } from './drill-channels.js';
 import { readDrills, updateRow } from './drill-rows.js';
 import { DrillRun } from './drill-run.js';
-import { drillTables } from './tables.js';
-import type { DrillRecord } from './tables.js';
+import { drillTables, type DrillRecord } from './tables.js';
 
 /** Starts scheduled drills, sends drills, and deletes old ones. The next leader can repeat every step. */
 export class DrillSender {

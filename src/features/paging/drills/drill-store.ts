@@ -5,16 +5,14 @@ import { staffReader } from '../../../chat/service/staff-reader.js';
 import type { ServiceStore } from '../../../chat/service/service-store.js';
 import type { Actor } from '../../../chat/service/staff.js';
 import { read, readRow } from '../../../chat/store-access/read-rows.js';
-import { drillLimits } from '../../../model/drill.js';
-import type { DrillList, DrillResult, DrillSchedule } from '../../../model/drill.js';
+import { drillLimits, type DrillList, type DrillResult, type DrillSchedule } from '../../../model/drill.js';
 import { day } from '../../../platform/time/durations.js';
 import type { SetupStore } from '../../workspace/admin/setup-store.js';
 import { readKeyReadiness } from '../../identity/encryption-keys/key-readiness.js';
 import { audienceNames, listAudience, resolveAudience } from './drill-audience.js';
 import { readDeliveries, readDrills } from './drill-rows.js';
 import { drillReasons } from './reasons.js';
-import { drillTables } from './tables.js';
-import type { DrillRecord } from './tables.js';
+import { drillTables, type DrillRecord } from './tables.js';
 
 const idPattern = /^[\w-]{1,64}$/;
 const pageSize = 1_000;

@@ -1,8 +1,7 @@
 import { timestampMs } from '@bufbuild/protobuf/wkt';
 import { DrillService } from '../../../api/holdfast/v1/drill_pb.js';
 import { admin, session, sessionUnless } from '../../../rpc/auth/policies.js';
-import { unary } from '../../../rpc/route.js';
-import type { Routes } from '../../../rpc/route.js';
+import { unary, type Routes } from '../../../rpc/route.js';
 import type { DrillAnswers } from './drill-answers.js';
 import type { DrillStore } from './drill-store.js';
 

@@ -1,10 +1,8 @@
 import { keyIn } from '../../../chat/tables/partitions.js';
 import { defineRecord, kinds, optionalSince } from '../../../chat/tables/record.js';
 import { defineTable } from '../../../chat/tables/table.js';
-import { timelineEntry } from '../../../chat/tables/timeline-records.js';
-import type { TimelinePosition } from '../../../chat/tables/timeline-records.js';
-import { drillReaches } from '../../../model/drill.js';
-import type { Drill, DrillResult, DrillSchedule } from '../../../model/drill.js';
+import { timelineEntry, type TimelinePosition } from '../../../chat/tables/timeline-records.js';
+import { drillReaches, type Drill, type DrillResult, type DrillSchedule } from '../../../model/drill.js';
 
 const { text, number, time, flag, listOf, maybe, oneOf } = kinds;
 

@@ -5,8 +5,7 @@ import type { UrgentAlert } from '../../../model/alerts.js';
 import { requireOwnMessage } from '../../../rpc/auth/bot-scopes.js';
 import { session } from '../../../rpc/auth/policies.js';
 import { decodeSeq, decodeTime } from '../../../rpc/codec/decode.js';
-import { unary } from '../../../rpc/route.js';
-import type { Routes } from '../../../rpc/route.js';
+import { unary, type Routes } from '../../../rpc/route.js';
 import type { AlertLists } from './alert-lists.js';
 
 type Services = { readonly alertLists: AlertLists };

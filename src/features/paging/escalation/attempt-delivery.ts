@@ -1,16 +1,17 @@
 import type { Core } from '../../../chat/chat-host.js';
 import { labelOf } from '../../../chat/tables/urgent-tables.js';
-import { contactKinds } from '../../../model/content/urgent-timeline.js';
-import type { ContactKind, DeliveryMethod } from '../../../model/content/urgent-timeline.js';
+import {
+  contactKinds,
+  type ContactKind,
+  type DeliveryMethod,
+} from '../../../model/content/urgent-timeline.js';
 import type { UrgentTarget } from '../../../model/content/urgent.js';
 import { withReadBarrier } from '../../../storage/kv/read-barrier.js';
 import type { Dispatch } from '../../messaging/notifications/outbox/dispatch.js';
 import type { Outbox } from '../../messaging/notifications/outbox/outbox.js';
-import { AttemptResults } from './attempt-results.js';
-import type { Report } from './attempt-results.js';
+import { AttemptResults, type Report } from './attempt-results.js';
 import type { Aim } from './audience.js';
-import { runInterval } from './escalation-tasks.js';
-import type { EscalationTasks } from './escalation-tasks.js';
+import { runInterval, type EscalationTasks } from './escalation-tasks.js';
 import type { Escalations } from './escalations.js';
 import type { Attempt } from './open-escalation.js';
 import type { Silencer } from './silencer.js';

@@ -11,13 +11,15 @@ import { AttemptDelivery } from './attempt-delivery.js';
 import { EscalationTasks, runInterval } from './escalation-tasks.js';
 import type { Escalations } from './escalations.js';
 import type { MessagePages } from './message-pages.js';
-import { escalationChange } from './open-escalation.js';
-import type { Attempt, EscalationChange, OpenEscalation } from './open-escalation.js';
-import { Recoveries } from './recoveries.js';
-import type { RecoveriesDependencies } from './recoveries.js';
+import {
+  escalationChange,
+  type Attempt,
+  type EscalationChange,
+  type OpenEscalation,
+} from './open-escalation.js';
+import { Recoveries, type RecoveriesDependencies } from './recoveries.js';
 import { ReopeningTimers } from './reopening-timers.js';
-import { reopeningChange } from './reopenings.js';
-import type { Reopenings } from './reopenings.js';
+import { reopeningChange, type Reopenings } from './reopenings.js';
 import { Silencer } from './silencer.js';
 import type { UrgentChannels } from './urgent-channels.js';
 

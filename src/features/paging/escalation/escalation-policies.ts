@@ -12,11 +12,9 @@ import { tables } from '../../../chat/tables/tables.js';
 import { teamNamesIn } from '../../../chat/urgent/step-teams.js';
 import { changeGroup } from '../../../chat/writer/change-group.js';
 import { isEncryptedDirect } from '../../../model/content/encryption.js';
-import { defaultPolicy } from '../../../model/content/urgent.js';
-import type { EscalationPolicy, EscalationStep } from '../../../model/content/urgent.js';
+import { defaultPolicy, type EscalationPolicy, type EscalationStep } from '../../../model/content/urgent.js';
 import type { EscalationHooks } from '../../integrations/bots/outgoing-hooks/escalation-hooks.js';
-import { checkedRules, normalized, requireTeams } from './policy-rules.js';
-import type { CheckedRules } from './policy-rules.js';
+import { checkedRules, normalized, requireTeams, type CheckedRules } from './policy-rules.js';
 import { escalationReasons } from './reasons.js';
 import { confirmUse, readNames, requireSharedRules } from './shared-policies.js';
 

@@ -1,11 +1,9 @@
 import type { Core } from '../../../chat/chat-host.js';
 import { isGroupId } from '../../../chat/context/ids.js';
-import { directMembers } from '../../../chat/message-log/member-lookup.js';
-import type { MemberLookup } from '../../../chat/message-log/member-lookup.js';
+import { directMembers, type MemberLookup } from '../../../chat/message-log/member-lookup.js';
 import { urgentIn } from '../../../chat/message-log/message-content.js';
 import { read } from '../../../chat/store-access/read-rows.js';
-import { tables } from '../../../chat/tables/tables.js';
-import type { HeadRecord } from '../../../chat/tables/tables.js';
+import { tables, type HeadRecord } from '../../../chat/tables/tables.js';
 import type { MessageRecord } from '../../../chat/tables/message-record.js';
 import type { EscalationRecord } from '../../../chat/tables/urgent-tables.js';
 import { isOutdated } from '../../../chat/urgent/is-outdated.js';

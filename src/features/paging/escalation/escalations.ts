@@ -20,22 +20,21 @@ import {
   ownersTimeOf,
   roundDueTime,
 } from '../../../chat/tables/urgent-tables.js';
-import { DeliveryLog } from '../../../chat/urgent/delivery-log.js';
-import type { LoggedDelivery } from '../../../chat/urgent/delivery-log.js';
+import { DeliveryLog, type LoggedDelivery } from '../../../chat/urgent/delivery-log.js';
 import { readPointers } from '../../../chat/urgent/escalation-pointers.js';
 import { departedAmong, membersOfStep } from '../../../chat/urgent/recipients.js';
 import { nextHandoffFor, onDutyFor, readEarlier } from '../../../chat/urgent/reopening-plan.js';
-import { urgentLimits } from '../../../model/content/urgent.js';
-import type { UrgentTarget } from '../../../model/content/urgent.js';
-import { aimOf, audienceOf, presentAmong } from './audience.js';
-import type { Aim, Audience } from './audience.js';
-import { loadEscalation, loadOpenEscalation } from './escalation-state.js';
-import type { EscalationState, StateDependencies } from './escalation-state.js';
+import { urgentLimits, type UrgentTarget } from '../../../model/content/urgent.js';
+import { aimOf, audienceOf, presentAmong, type Aim, type Audience } from './audience.js';
+import {
+  loadEscalation,
+  loadOpenEscalation,
+  type EscalationState,
+  type StateDependencies,
+} from './escalation-state.js';
 import { stopOf, tellAbout } from './page-notices.js';
-import { toOpen } from './open-escalation.js';
-import type { Attempt, OpenEscalation } from './open-escalation.js';
-import { admitStandIns, pageOutsiders } from './stand-in-pages.js';
-import type { StandInDependencies } from './stand-in-pages.js';
+import { toOpen, type Attempt, type OpenEscalation } from './open-escalation.js';
+import { admitStandIns, pageOutsiders, type StandInDependencies } from './stand-in-pages.js';
 
 /** Far longer than a send can take after its pointer was written. */
 const idleLife = 3_600_000;

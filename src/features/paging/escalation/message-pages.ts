@@ -7,8 +7,13 @@ import { toMessage } from '../../../chat/message-log/to-message.js';
 import { readRows } from '../../../chat/store-access/read-rows.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { TimelineRecord } from '../../../chat/tables/timeline-records.js';
-import { laterRoundOf, nextStepTime, ownersStep, waitingIn } from '../../../chat/tables/urgent-tables.js';
-import type { Reach } from '../../../chat/tables/urgent-tables.js';
+import {
+  laterRoundOf,
+  nextStepTime,
+  ownersStep,
+  waitingIn,
+  type Reach,
+} from '../../../chat/tables/urgent-tables.js';
 import { isBot } from '../../../model/bots.js';
 import { isContactKind } from '../../../model/content/urgent-timeline.js';
 import type { UrgentTarget } from '../../../model/content/urgent.js';
@@ -20,10 +25,8 @@ import { mentionNames } from '../../messaging/notifications/content/mention-name
 import { senderName } from '../../messaging/notifications/content/sender-name.js';
 import { pushContent } from '../../messaging/notifications/push/push-content.js';
 import type { AcknowledgeTokens, Opening } from './acknowledge-tokens.js';
-import { aimOf, presentAmong } from './audience.js';
-import type { Aim, Audience } from './audience.js';
-import { loadOpenEscalation } from './escalation-state.js';
-import type { EscalationState } from './escalation-state.js';
+import { aimOf, presentAmong, type Aim, type Audience } from './audience.js';
+import { loadOpenEscalation, type EscalationState } from './escalation-state.js';
 import type { Escalations } from './escalations.js';
 import { mayRing } from './may-ring.js';
 

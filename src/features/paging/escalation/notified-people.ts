@@ -1,6 +1,5 @@
 import { readIntactRows, readRows } from '../../../chat/store-access/read-rows.js';
-import { transact } from '../../../chat/store-access/transaction.js';
-import type { Transaction } from '../../../chat/store-access/transaction.js';
+import { transact, type Transaction } from '../../../chat/store-access/transaction.js';
 import type { RefOf } from '../../../chat/tables/table.js';
 import type { UrgentTarget } from '../../../model/content/urgent.js';
 import type { Store } from '../../../storage/kv/store.js';

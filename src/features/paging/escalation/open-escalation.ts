@@ -8,8 +8,9 @@ import {
   noticeStep,
   ownersStep,
   roundDueTime,
+  type EscalationRecord,
+  type StoredAttempt,
 } from '../../../chat/tables/urgent-tables.js';
-import type { EscalationRecord, StoredAttempt } from '../../../chat/tables/urgent-tables.js';
 import type { UrgentTarget } from '../../../model/content/urgent.js';
 import type { Change } from '../../../storage/kv/store.js';
 

@@ -2,8 +2,7 @@ import { ChatError } from '../../../chat/errors/chat-error.js';
 import { checkedTeamName, readTeams } from '../../../chat/people/team-lookup.js';
 import { foldUsername, validateUsername } from '../../../chat/people/username.js';
 import { teamNamesIn } from '../../../chat/urgent/step-teams.js';
-import { urgentLimits } from '../../../model/content/urgent.js';
-import type { EscalationRules, EscalationStep } from '../../../model/content/urgent.js';
+import { urgentLimits, type EscalationRules, type EscalationStep } from '../../../model/content/urgent.js';
 import type { Store } from '../../../storage/kv/store.js';
 import { escalationReasons } from './reasons.js';
 

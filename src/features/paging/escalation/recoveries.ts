@@ -9,8 +9,7 @@ import { readPointers } from '../../../chat/urgent/escalation-pointers.js';
 import type { Change } from '../../../storage/kv/store.js';
 import type { Outbox } from '../../messaging/notifications/outbox/outbox.js';
 import type { EscalationTasks } from './escalation-tasks.js';
-import { pushRecovery } from './push-recovery.js';
-import type { RecoveryPushDependencies } from './push-recovery.js';
+import { pushRecovery, type RecoveryPushDependencies } from './push-recovery.js';
 
 /** Milliseconds between two pushes about one conversation. */
 const minGap = 60_000;

@@ -12,8 +12,7 @@ import type { UrgentTarget } from '../../../model/content/urgent.js';
 import type { Change } from '../../../storage/kv/store.js';
 import type { Notices } from '../notices/notices.js';
 import { presentAmong } from './audience.js';
-import { loadReopening } from './escalation-state.js';
-import type { StateDependencies } from './escalation-state.js';
+import { loadReopening, type StateDependencies } from './escalation-state.js';
 import { tellAbout } from './page-notices.js';
 
 /** Without `time`, the message no longer waits. */

@@ -1,8 +1,7 @@
 import type { Core } from '../../../chat/chat-host.js';
 import { isGroupId } from '../../../chat/context/ids.js';
 import { addressedTeams } from '../../../chat/urgent/reopening-plan.js';
-import { findStandIns } from '../../../chat/urgent/stand-ins.js';
-import type { StandIn } from '../../../chat/urgent/stand-ins.js';
+import { findStandIns, type StandIn } from '../../../chat/urgent/stand-ins.js';
 import type { Notices } from '../notices/notices.js';
 import type { EscalationState } from './escalation-state.js';
 

@@ -7,8 +7,7 @@ import { tables } from '../../../chat/tables/tables.js';
 import { labelOf } from '../../../chat/tables/urgent-tables.js';
 import type { UrgentTarget } from '../../../model/content/urgent.js';
 import { permalink } from '../../../model/permalink.js';
-import { acknowledgePath, urgentTag } from '../../../model/push-payload.js';
-import type { PushPayload } from '../../../model/push-payload.js';
+import { acknowledgePath, urgentTag, type PushPayload } from '../../../model/push-payload.js';
 import type {
   EscalationHooks,
   HookOutcome,

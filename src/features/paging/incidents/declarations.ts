@@ -10,16 +10,18 @@ import { requireWritable } from '../../../chat/membership/group-permissions.js';
 import { validateTitle } from '../../../chat/people/profile-text.js';
 import { assertNotSilenced, requireMember } from '../../../chat/people/restrictions.js';
 import { read, readRow } from '../../../chat/store-access/read-rows.js';
-import { transact } from '../../../chat/store-access/transaction.js';
-import type { Transaction } from '../../../chat/store-access/transaction.js';
+import { transact, type Transaction } from '../../../chat/store-access/transaction.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { isEncrypted, isEncryptedDirect } from '../../../model/content/encryption.js';
-import { updateIntervals } from '../../../model/incidents/incident.js';
-import type { Declaration, Declared, IncidentSeverity } from '../../../model/incidents/incident.js';
+import {
+  updateIntervals,
+  type Declaration,
+  type Declared,
+  type IncidentSeverity,
+} from '../../../model/incidents/incident.js';
 import { clientIdPattern } from '../../../model/limits.js';
 import { putActive, putLink } from './incident-index.js';
-import { isOngoing } from './incident-reader.js';
-import type { IncidentReader } from './incident-reader.js';
+import { isOngoing, type IncidentReader } from './incident-reader.js';
 import { incidentReasons } from './reasons.js';
 import { incidentTables } from './tables.js';
 

@@ -8,24 +8,23 @@ import type { Access } from '../../../chat/membership/access.js';
 import { requireWritable } from '../../../chat/membership/group-permissions.js';
 import { assertNotSilenced } from '../../../chat/people/restrictions.js';
 import { foldUsername, validateAnyName } from '../../../chat/people/username.js';
-import { transact } from '../../../chat/store-access/transaction.js';
-import type { Transaction } from '../../../chat/store-access/transaction.js';
+import { transact, type Transaction } from '../../../chat/store-access/transaction.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { membersNamed } from '../../../chat/urgent/recipients.js';
-import { incidentLimits, updateIntervals } from '../../../model/incidents/incident.js';
-import type {
-  AlertReference,
-  Incident,
-  IncidentChange,
-  IncidentMark,
+import {
+  incidentLimits,
+  updateIntervals,
+  type AlertReference,
+  type Incident,
+  type IncidentChange,
+  type IncidentMark,
 } from '../../../model/incidents/incident.js';
 import { clientIdPattern } from '../../../model/limits.js';
 import { putActive, putLink } from './incident-index.js';
 import type { IncidentJob } from './incident-job.js';
 import type { IncidentReader } from './incident-reader.js';
 import { incidentReasons } from './reasons.js';
-import { incidentTables } from './tables.js';
-import type { IncidentRecord } from './tables.js';
+import { incidentTables, type IncidentRecord } from './tables.js';
 
 const { incident, change, mark, attached } = incidentTables;
 

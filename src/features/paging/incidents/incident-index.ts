@@ -1,8 +1,7 @@
 // Writes the rows of the service's partition by which incidents are found.
 import type { ChatContext } from '../../../chat/context/chat-context.js';
 import { readRow, readRows } from '../../../chat/store-access/read-rows.js';
-import { deleteRows, transact } from '../../../chat/store-access/transaction.js';
-import type { Transaction } from '../../../chat/store-access/transaction.js';
+import { deleteRows, transact, type Transaction } from '../../../chat/store-access/transaction.js';
 import type { Time } from '../../../chat/context/types.js';
 import type { AlertReference } from '../../../model/incidents/incident.js';
 import type { Store } from '../../../storage/kv/store.js';

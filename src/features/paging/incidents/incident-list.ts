@@ -6,8 +6,7 @@ import { Pagination } from '../../../chat/pagination/pagination.js';
 import { read, readRows } from '../../../chat/store-access/read-rows.js';
 import { isReadable } from '../../../chat/tables/readable-ranges.js';
 import type { AlertReference, Incident } from '../../../model/incidents/incident.js';
-import { isOngoing } from './incident-reader.js';
-import type { IncidentReader, Visible } from './incident-reader.js';
+import { isOngoing, type IncidentReader, type Visible } from './incident-reader.js';
 import { incidentTables } from './tables.js';
 
 const { active, past, link } = incidentTables;

@@ -14,8 +14,7 @@ import { membersNumbered } from '../../../chat/urgent/recipients.js';
 import { isEncrypted } from '../../../model/content/encryption.js';
 import type { AlertReference, Incident } from '../../../model/incidents/incident.js';
 import { incidentReasons } from './reasons.js';
-import { incidentTables } from './tables.js';
-import type { IncidentRecord } from './tables.js';
+import { incidentTables, type IncidentRecord } from './tables.js';
 
 /** An incident that a person may know of. */
 export type Visible = {

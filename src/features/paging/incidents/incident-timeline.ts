@@ -1,8 +1,7 @@
 import type { Core } from '../../../chat/chat-host.js';
 import type { Caller, Message, Page, PageRequest } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
-import { previewFor } from '../../../chat/membership/access.js';
-import type { Access } from '../../../chat/membership/access.js';
+import { previewFor, type Access } from '../../../chat/membership/access.js';
 import { Pagination } from '../../../chat/pagination/pagination.js';
 import { read, readRow, readRows } from '../../../chat/store-access/read-rows.js';
 import type { RowOf } from '../../../chat/tables/table.js';

@@ -5,14 +5,13 @@ import {
   IncidentSeveritySchema,
   IncidentStatusSchema,
   IncidentVisibilitySchema,
+  type AlertReference as ApiAlert,
 } from '../../../api/holdfast/v1/incident_pb.js';
-import type { AlertReference as ApiAlert } from '../../../api/holdfast/v1/incident_pb.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import type { AlertReference } from '../../../model/incidents/incident.js';
 import { session } from '../../../rpc/auth/policies.js';
 import { decodeSeq } from '../../../rpc/codec/decode.js';
-import { unary } from '../../../rpc/route.js';
-import type { Routes } from '../../../rpc/route.js';
+import { unary, type Routes } from '../../../rpc/route.js';
 import { oneofOf } from '../../../wire/encode-plain.js';
 import { namesOf } from '../../../wire/enum-names.js';
 import type { Declarations } from './declarations.js';

@@ -8,8 +8,7 @@ import { tables } from '../../../chat/tables/tables.js';
 import { membersNumbered } from '../../../chat/urgent/recipients.js';
 import type { Notices } from '../notices/notices.js';
 import { updateDueTime } from './incident-reader.js';
-import { incidentTables } from './tables.js';
-import type { ActiveRecord } from './tables.js';
+import { incidentTables, type ActiveRecord } from './tables.js';
 
 const { incident, active } = incidentTables;
 

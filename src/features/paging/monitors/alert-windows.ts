@@ -10,18 +10,18 @@ import { assertNotSilenced } from '../../../chat/people/restrictions.js';
 import { readRow, readRows } from '../../../chat/store-access/read-rows.js';
 import { transact } from '../../../chat/store-access/transaction.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { windowIdPattern, windowLimits } from '../../../model/content/monitors.js';
-import type {
-  AlertSource,
-  AlertSources,
-  MaintenanceWindow,
-  MonitorTarget,
-  NewMaintenanceWindow,
+import {
+  windowIdPattern,
+  windowLimits,
+  type AlertSource,
+  type AlertSources,
+  type MaintenanceWindow,
+  type MonitorTarget,
+  type NewMaintenanceWindow,
 } from '../../../model/content/monitors.js';
 import type { BotOwner } from '../../integrations/bots/accounts/bot-audit-log.js';
 import { groupBots } from '../../integrations/bots/accounts/group-bots.js';
-import { alertTables } from '../alerts/tables.js';
-import type { WindowRecord } from '../alerts/tables.js';
+import { alertTables, type WindowRecord } from '../alerts/tables.js';
 import { isActive } from '../alerts/window-cover.js';
 import { announce } from './announce.js';
 import { audit } from './audit.js';

@@ -1,8 +1,7 @@
 import type { Core } from '../../../chat/chat-host.js';
 import type { Caller } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
-import { decodeGroupAccess } from '../../../chat/membership/access.js';
-import type { GroupAccess } from '../../../chat/membership/access.js';
+import { decodeGroupAccess, type GroupAccess } from '../../../chat/membership/access.js';
 import { readPolicy } from '../../../chat/membership/read-policy.js';
 import { read, readRow } from '../../../chat/store-access/read-rows.js';
 import type { GroupRecord } from '../../../chat/tables/group-tables.js';

@@ -4,8 +4,7 @@ import type { Time } from '../../../chat/context/types.js';
 import { heartbeatLimits } from '../../../model/content/monitors.js';
 import { isTimeZone, zoneOf } from '../../../platform/time/time-zone.js';
 import { WallClock } from '../../../platform/time/wall-clock.js';
-import { nextChange } from '../../../platform/time/zone-offsets.js';
-import type { Reading, TimeZone } from '../../../platform/time/zone-offsets.js';
+import { nextChange, type Reading, type TimeZone } from '../../../platform/time/zone-offsets.js';
 import type { HeartbeatRecord } from './tables.js';
 
 const day = 86_400_000;

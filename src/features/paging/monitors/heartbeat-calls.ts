@@ -9,13 +9,11 @@ import { readRow } from '../../../chat/store-access/read-rows.js';
 import { transact } from '../../../chat/store-access/transaction.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { heartbeatLimits } from '../../../model/content/monitors.js';
-import { afterCall, afterLateCall, isDown } from './heartbeat-rules.js';
-import type { HeartbeatCall } from './heartbeat-rules.js';
+import { afterCall, afterLateCall, isDown, type HeartbeatCall } from './heartbeat-rules.js';
 import { parseHeartbeatToken } from './heartbeat-token.js';
 import type { StoredMonitor } from './heartbeats.js';
 import { monitorReasons } from './reasons.js';
-import { monitorTables, putMonitor } from './tables.js';
-import type { HeartbeatRecord } from './tables.js';
+import { monitorTables, putMonitor, type HeartbeatRecord } from './tables.js';
 
 /** Of each monitor on each node. A job that flaps faster stays down, so it costs few writes and messages. */
 const recoveries = { burst: 10, perMinute: 1 };

@@ -17,11 +17,9 @@ import type { HeartbeatAlerts } from './heartbeat-alerts.js';
 import { afterTime, deadlineOf, isDown, noOutage } from './heartbeat-rules.js';
 import type { StoredMonitor } from './heartbeats.js';
 import { isPassing } from '../alerts/is-passing.js';
-import { maxNodeWait, mayStoreCall } from './node-reports.js';
-import type { OtherNode } from './node-reports.js';
+import { maxNodeWait, mayStoreCall, type OtherNode } from './node-reports.js';
 import type { RefusedCalls } from './refused-calls.js';
-import { monitorTables, putMonitor } from './tables.js';
-import type { HeartbeatRecord } from './tables.js';
+import { monitorTables, putMonitor, type HeartbeatRecord } from './tables.js';
 import type { Uptime } from './uptime.js';
 
 /** Milliseconds between runs, and before another try to post an alert that was refused. */

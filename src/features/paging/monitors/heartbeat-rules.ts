@@ -2,8 +2,11 @@
 
 import type { Time } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
-import { heartbeatLimits } from '../../../model/content/monitors.js';
-import type { HeartbeatChange, HeartbeatState } from '../../../model/content/monitors.js';
+import {
+  heartbeatLimits,
+  type HeartbeatChange,
+  type HeartbeatState,
+} from '../../../model/content/monitors.js';
 import { cronPeriodOf, nextRun } from './cron-schedule.js';
 import { monitorReasons } from './reasons.js';
 import type { HeartbeatRecord, Outage } from './tables.js';

@@ -5,14 +5,14 @@ import { ChatError } from '../../../chat/errors/chat-error.js';
 import { authorize, requireWritable } from '../../../chat/membership/group-permissions.js';
 import { assertNotSilenced } from '../../../chat/people/restrictions.js';
 import { readRow, readRows } from '../../../chat/store-access/read-rows.js';
-import { transact } from '../../../chat/store-access/transaction.js';
-import type { Transaction } from '../../../chat/store-access/transaction.js';
-import { heartbeatLimits, heartbeatNamePattern } from '../../../model/content/monitors.js';
-import type {
-  HeartbeatChange,
-  HeartbeatMonitor,
-  HeartbeatSettings,
-  MonitorTarget,
+import { transact, type Transaction } from '../../../chat/store-access/transaction.js';
+import {
+  heartbeatLimits,
+  heartbeatNamePattern,
+  type HeartbeatChange,
+  type HeartbeatMonitor,
+  type HeartbeatSettings,
+  type MonitorTarget,
 } from '../../../model/content/monitors.js';
 import type { Store } from '../../../storage/kv/store.js';
 import type { BotOwner } from '../../integrations/bots/accounts/bot-audit-log.js';
@@ -34,11 +34,9 @@ import {
 import type { HeartbeatSender, SenderState } from './heartbeat-sender.js';
 import { newHeartbeatToken, urlVersionOf } from './heartbeat-token.js';
 import { isPassing } from '../alerts/is-passing.js';
-import { changeText } from './monitor-texts.js';
-import type { MonitorChange } from './monitor-texts.js';
+import { changeText, type MonitorChange } from './monitor-texts.js';
 import { monitorReasons } from './reasons.js';
-import { monitorTables, putMonitor } from './tables.js';
-import type { HeartbeatRecord } from './tables.js';
+import { monitorTables, putMonitor, type HeartbeatRecord } from './tables.js';
 
 export type StoredMonitor = HeartbeatRecord & { readonly id: string };
 

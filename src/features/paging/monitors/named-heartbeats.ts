@@ -7,11 +7,9 @@ import { readRow } from '../../../chat/store-access/read-rows.js';
 import { heartbeatLimits } from '../../../model/content/monitors.js';
 import type { BotGuard } from '../../integrations/bots/accounts/bot-guard.js';
 import type { Notices } from '../notices/notices.js';
-import { readMonitors } from './heartbeats.js';
-import type { StoredMonitor } from './heartbeats.js';
+import { readMonitors, type StoredMonitor } from './heartbeats.js';
 import { monitorReasons } from './reasons.js';
-import { monitorTables } from './tables.js';
-import type { HeartbeatRecord } from './tables.js';
+import { monitorTables, type HeartbeatRecord } from './tables.js';
 
 type Dependencies = Pick<Core, 'context' | 'accesses'> & {
   readonly notices: Notices;

@@ -1,7 +1,6 @@
 import { amount } from '../../../platform/text/amount.js';
 import { programName } from '../../../platform/text/program-name.js';
-import { keptByRestore, keptByRotation } from '../../secrets/secret.js';
-import type { Secret } from '../../secrets/secret.js';
+import { keptByRestore, keptByRotation, type Secret } from '../../secrets/secret.js';
 import { monitorTables } from './tables.js';
 
 const { heartbeat } = monitorTables;

@@ -6,14 +6,10 @@ import type { RowOf } from '../../../chat/tables/table.js';
 import { SingletonJob } from '../../../chat/tasks/singleton-job.js';
 import type { ChangeBatch } from '../../../storage/kv/store.js';
 import type { Notification, Outbox } from '../../messaging/notifications/outbox/outbox.js';
-import { mergePeriod } from './notice-outcomes.js';
-import type { NoticeOutcomes, UnreachedKinds } from './notice-outcomes.js';
-import { subjectOf } from './notice-rows.js';
-import type { NoticeRows } from './notice-rows.js';
-import { digestId, notificationKindOf } from './notice-sender.js';
-import type { NoticeSender, SameKind } from './notice-sender.js';
-import { noticeTables } from './tables.js';
-import type { NoticeMethod, NoticeRecord } from './tables.js';
+import { mergePeriod, type NoticeOutcomes, type UnreachedKinds } from './notice-outcomes.js';
+import { subjectOf, type NoticeRows } from './notice-rows.js';
+import { digestId, notificationKindOf, type NoticeSender, type SameKind } from './notice-sender.js';
+import { noticeTables, type NoticeMethod, type NoticeRecord } from './tables.js';
 
 /** Milliseconds. */
 const interval = 5_000;

@@ -3,10 +3,8 @@ import { urgentIn } from '../../../chat/message-log/message-content.js';
 import { read, readRows } from '../../../chat/store-access/read-rows.js';
 import { deleteIfUnchanged, deleteRows, transact } from '../../../chat/store-access/transaction.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { isUrgentKind, subjectOf } from './notice-rows.js';
-import type { NoticeEvent, NoticeSubject } from './notice-rows.js';
-import { noticeTables } from './tables.js';
-import type { NoticeOutcomeRecord, NoticeRecord } from './tables.js';
+import { isUrgentKind, subjectOf, type NoticeEvent, type NoticeSubject } from './notice-rows.js';
+import { noticeTables, type NoticeOutcomeRecord, type NoticeRecord } from './tables.js';
 
 /** Milliseconds for which one notification covers the further events of its subject. */
 export const mergePeriod = 300_000;

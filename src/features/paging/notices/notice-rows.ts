@@ -5,11 +5,9 @@ import { ChatError } from '../../../chat/errors/chat-error.js';
 import { readRows } from '../../../chat/store-access/read-rows.js';
 import { transact } from '../../../chat/store-access/transaction.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { isNoticeKind, maxNotices, noticeKinds } from '../../../model/notice.js';
-import type { NoticeKind } from '../../../model/notice.js';
+import { isNoticeKind, maxNotices, noticeKinds, type NoticeKind } from '../../../model/notice.js';
 import { outsideRequest } from '../../../storage/kv/read-barrier.js';
-import { noticeTables } from './tables.js';
-import type { NoticeRecord } from './tables.js';
+import { noticeTables, type NoticeRecord } from './tables.js';
 
 export type NoticeSubject = {
   readonly kind: NoticeKind;

@@ -1,8 +1,7 @@
 import type { Core } from '../../../chat/chat-host.js';
 import { isSuspended } from '../../../chat/service/suspension.js';
 import { onCallFacts } from '../../../model/content/on-call-facts.js';
-import { serverMessages } from '../../../model/i18n/server-messages.js';
-import type { ServerLanguage } from '../../../model/i18n/server-messages.js';
+import { serverMessages, type ServerLanguage } from '../../../model/i18n/server-messages.js';
 import type { Notice } from '../../../model/notice.js';
 import { permalink } from '../../../model/permalink.js';
 import type { PushPayload } from '../../../model/push-payload.js';
@@ -20,8 +19,7 @@ import { pushContent, wordedIn } from '../../messaging/notifications/push/push-c
 import { pushThread } from '../../messaging/notifications/push/push-thread.js';
 import { isQuiet } from '../../messaging/notifications/quiet-hours/is-quiet.js';
 import { isUrgentKind, subjectOf } from './notice-rows.js';
-import { summaryOf } from './notice-views.js';
-import type { NoticeViews } from './notice-views.js';
+import { summaryOf, type NoticeViews } from './notice-views.js';
 import type { NoticeMethod, NoticeRecord } from './tables.js';
 
 /** Notices of one kind, the most important first. */

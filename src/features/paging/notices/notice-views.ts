@@ -3,10 +3,8 @@ import { Staff } from '../../../chat/service/staff.js';
 import { read } from '../../../chat/store-access/read-rows.js';
 import { recordAt } from '../../../chat/tables/schedule-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { serverMessages } from '../../../model/i18n/server-messages.js';
-import type { ServerLanguage } from '../../../model/i18n/server-messages.js';
-import { isNoticeKind } from '../../../model/notice.js';
-import type { Notice } from '../../../model/notice.js';
+import { serverMessages, type ServerLanguage } from '../../../model/i18n/server-messages.js';
+import { isNoticeKind, type Notice } from '../../../model/notice.js';
 import { isUrgentKind, subjectOf } from './notice-rows.js';
 import type { NoticeRecord } from './tables.js';
 

@@ -12,12 +12,17 @@ import { activePeople, membersNumbered } from '../../../chat/urgent/recipients.j
 import type { Notice } from '../../../model/notice.js';
 import type { Outbox } from '../../messaging/notifications/outbox/outbox.js';
 import { NoticeJob, isUnsent } from './notice-job.js';
-import { NoticeOutcomes } from './notice-outcomes.js';
-import type { UnreachedKinds } from './notice-outcomes.js';
-import { NoticeRows, isShown, isUrgentKind, subjectOf, withEvent } from './notice-rows.js';
-import type { NoticeEvent, NoticeSubject } from './notice-rows.js';
-import { NoticeSender } from './notice-sender.js';
-import type { NoticePager, NoticeSenderDependencies } from './notice-sender.js';
+import { NoticeOutcomes, type UnreachedKinds } from './notice-outcomes.js';
+import {
+  NoticeRows,
+  isShown,
+  isUrgentKind,
+  subjectOf,
+  withEvent,
+  type NoticeEvent,
+  type NoticeSubject,
+} from './notice-rows.js';
+import { NoticeSender, type NoticePager, type NoticeSenderDependencies } from './notice-sender.js';
 import { NoticeViews } from './notice-views.js';
 import { noticeMethods, noticeTables } from './tables.js';
 

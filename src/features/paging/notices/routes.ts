@@ -2,8 +2,7 @@ import { NoticeService } from '../../../api/holdfast/v1/notice_pb.js';
 import { abridgerFor } from '../../../chat/message-views/abridged-teams.js';
 import { maxNotices } from '../../../model/notice.js';
 import { session } from '../../../rpc/auth/policies.js';
-import { unary } from '../../../rpc/route.js';
-import type { Routes } from '../../../rpc/route.js';
+import { unary, type Routes } from '../../../rpc/route.js';
 import type { Notices } from './notices.js';
 
 const { method } = NoticeService;

@@ -1,8 +1,7 @@
 import { firstWhere } from '../../../platform/sorted/first-where.js';
 import { yieldToEventLoop } from '../../../chat/concurrency/yield-to-event-loop.js';
 import type { Time } from '../../../chat/context/types.js';
-import { emptySplit, sumOf } from '../../../model/content/on-call-report.js';
-import type { Split } from '../../../model/content/on-call-report.js';
+import { emptySplit, sumOf, type Split } from '../../../model/content/on-call-report.js';
 import { day } from '../../../platform/time/durations.js';
 import type { Coverage } from '../on-call/coverage.js';
 import type { ReportPeriod } from './report-period.js';

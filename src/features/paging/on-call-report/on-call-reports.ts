@@ -10,15 +10,19 @@ import { read, readRow } from '../../../chat/store-access/read-rows.js';
 import { recordAt } from '../../../chat/tables/schedule-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { scheduleLimits } from '../../../model/content/on-call.js';
-import { emptySplit } from '../../../model/content/on-call-report.js';
-import type { OnCallReport, ReportRequest, ReportRow, Split } from '../../../model/content/on-call-report.js';
+import {
+  emptySplit,
+  type OnCallReport,
+  type ReportRequest,
+  type ReportRow,
+  type Split,
+} from '../../../model/content/on-call-report.js';
 import { day } from '../../../platform/time/durations.js';
 import { WallClock } from '../../../platform/time/wall-clock.js';
 import { onCallReasons } from '../on-call/reasons.js';
 import { lacksRoster, readWithPast } from '../on-call/schedule-history.js';
 import { requireSchedule } from '../on-call/schedule-settings.js';
-import { DutyTimes } from './duty-times.js';
-import type { CountedSchedule } from './duty-times.js';
+import { DutyTimes, type CountedSchedule } from './duty-times.js';
 import type { PastPage, PastPages } from './past-pages.js';
 import { ReportPeriod } from './report-period.js';
 

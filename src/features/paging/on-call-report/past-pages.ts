@@ -9,8 +9,7 @@ import { alertLimits } from '../../../model/content/alert-limits.js';
 import type { ReportLimits } from '../../../model/content/on-call-report.js';
 import { day } from '../../../platform/time/durations.js';
 import type { RetentionOptions } from '../../workspace/retention/retention.js';
-import { readHistory } from '../escalation/alert-history.js';
-import type { PastAlert } from '../escalation/alert-history.js';
+import { readHistory, type PastAlert } from '../escalation/alert-history.js';
 
 const alertsPerRead = 50;
 

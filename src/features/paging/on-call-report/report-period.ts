@@ -1,8 +1,15 @@
 import type { Time } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { minutesPerDay } from '../../../model/content/on-call.js';
-import { defaultWorkingHours, emptySplit, maxReportDays } from '../../../model/content/on-call-report.js';
-import type { ReportRequest, Split, WeekPart, WorkingHours } from '../../../model/content/on-call-report.js';
+import {
+  defaultWorkingHours,
+  emptySplit,
+  maxReportDays,
+  type ReportRequest,
+  type Split,
+  type WeekPart,
+  type WorkingHours,
+} from '../../../model/content/on-call-report.js';
 import { day, minute } from '../../../platform/time/durations.js';
 import { WallClock } from '../../../platform/time/wall-clock.js';
 import type { Reading } from '../../../platform/time/zone-offsets.js';

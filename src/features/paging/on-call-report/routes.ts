@@ -1,6 +1,5 @@
 import { OnCallReportService } from '../../../api/holdfast/v1/on_call_report_pb.js';
-import { unary } from '../../../rpc/route.js';
-import type { Routes } from '../../../rpc/route.js';
+import { unary, type Routes } from '../../../rpc/route.js';
 import { reader } from '../on-call/routes.js';
 import { accountIdOf } from '../on-call/schedule-rights.js';
 import type { OnCallReports } from './on-call-reports.js';

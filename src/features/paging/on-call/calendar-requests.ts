@@ -1,9 +1,7 @@
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:http';
 import { isRefusal } from '../../../chat/errors/chat-error.js';
-import type { HttpContext } from '../../../rpc/http/endpoint.js';
-import { endpoint } from '../../../rpc/http/endpoint.js';
-import type { CalendarFeeds } from './calendar-feeds.js';
-import { calendarPath } from './calendar-feeds.js';
+import { endpoint, type HttpContext } from '../../../rpc/http/endpoint.js';
+import { calendarPath, type CalendarFeeds } from './calendar-feeds.js';
 
 type Services = { readonly onCall: { readonly feeds: CalendarFeeds } };
 

@@ -1,6 +1,5 @@
 import type { Core } from '../../../chat/chat-host.js';
-import { deleteRows } from '../../../chat/store-access/transaction.js';
-import type { Transaction } from '../../../chat/store-access/transaction.js';
+import { deleteRows, type Transaction } from '../../../chat/store-access/transaction.js';
 import type { RowOf } from '../../../chat/tables/table.js';
 import type { Notices } from '../notices/notices.js';
 import { onCallTables } from './tables.js';

@@ -3,11 +3,13 @@ import type { Rota, RotaGap, RotaShift, RotaSpan } from '../../../chat/people/ro
 import type { Period } from '../../../chat/people/rotation.js';
 import { readAvailable, readRotas, withTeams } from '../../../chat/people/schedule-lookup.js';
 import { read } from '../../../chat/store-access/read-rows.js';
-import { teamOfEntry } from '../../../chat/tables/schedule-tables.js';
-import type { OverrideRecord, ScheduleRecord } from '../../../chat/tables/schedule-tables.js';
+import {
+  teamOfEntry,
+  type OverrideRecord,
+  type ScheduleRecord,
+} from '../../../chat/tables/schedule-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { deletedName, scheduleLimits } from '../../../model/content/on-call.js';
-import type { Override, Shift } from '../../../model/content/on-call.js';
+import { deletedName, scheduleLimits, type Override, type Shift } from '../../../model/content/on-call.js';
 import { day } from '../../../platform/time/durations.js';
 import type { Store } from '../../../storage/kv/store.js';
 

@@ -2,8 +2,12 @@ import { z } from 'zod';
 import { isoTime } from '../../../chat/context/iso-time.js';
 import { isTeamName } from '../../../chat/people/team-lookup.js';
 import { foldUsername } from '../../../chat/people/username.js';
-import { teamOfEntry } from '../../../chat/tables/schedule-tables.js';
-import type { Roster, ScheduleRecord, StoredLayer } from '../../../chat/tables/schedule-tables.js';
+import {
+  teamOfEntry,
+  type Roster,
+  type ScheduleRecord,
+  type StoredLayer,
+} from '../../../chat/tables/schedule-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { accountField } from '../../../export-format/export-part.js';
 import { count, id, seq, time } from '../../../export-format/line-fields.js';

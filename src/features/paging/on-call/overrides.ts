@@ -7,8 +7,12 @@ import type { Rota } from '../../../chat/people/rota.js';
 import { foldUsername } from '../../../chat/people/username.js';
 import type { Actor } from '../../../chat/service/staff.js';
 import type { OverrideRecord } from '../../../chat/tables/schedule-tables.js';
-import { scheduleLimits } from '../../../model/content/on-call.js';
-import type { NewOverride, Override, ShiftPart } from '../../../model/content/on-call.js';
+import {
+  scheduleLimits,
+  type NewOverride,
+  type Override,
+  type ShiftPart,
+} from '../../../model/content/on-call.js';
 import { day } from '../../../platform/time/durations.js';
 import { Coverage } from './coverage.js';
 import { onCallReasons } from './reasons.js';

@@ -5,8 +5,7 @@ import { authenticate } from '../../../rpc/auth/authenticate.js';
 import { actorOf, policy, session, sessionOrOperator } from '../../../rpc/auth/policies.js';
 import { linkOrigins } from '../../../rpc/http/page-link.js';
 import type { Policy } from '../../../rpc/policy.js';
-import { unary } from '../../../rpc/route.js';
-import type { Routes } from '../../../rpc/route.js';
+import { unary, type Routes } from '../../../rpc/route.js';
 import {
   decodePeriod,
   decodeSettings,

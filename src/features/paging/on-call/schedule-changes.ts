@@ -9,13 +9,11 @@ import { optimistically } from '../../../chat/store-access/optimistic.js';
 import { readRow } from '../../../chat/store-access/read-rows.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { Notices } from '../notices/notices.js';
-import { putNotice, tellChange } from './change-notices.js';
-import type { ChangeNotice } from './change-notices.js';
+import { putNotice, tellChange, type ChangeNotice } from './change-notices.js';
 import { Coverage, changesBetween, periodsFrom } from './coverage.js';
 import { onCallReasons } from './reasons.js';
 import { putSeenRoster } from './schedule-history.js';
-import { accountIdOf, rightsOf } from './schedule-rights.js';
-import type { Rights } from './schedule-rights.js';
+import { accountIdOf, rightsOf, type Rights } from './schedule-rights.js';
 import { requireSchedule } from './schedule-settings.js';
 import { onCallTables } from './tables.js';
 

@@ -8,8 +8,13 @@ import type { Time } from '../../../chat/context/types.js';
 import type { Rota } from '../../../chat/people/rota.js';
 import { readRow } from '../../../chat/store-access/read-rows.js';
 import type { Transaction } from '../../../chat/store-access/transaction.js';
-import { recordAt, teamOfEntry } from '../../../chat/tables/schedule-tables.js';
-import type { PastSettings, Roster, ScheduleRecord } from '../../../chat/tables/schedule-tables.js';
+import {
+  recordAt,
+  teamOfEntry,
+  type PastSettings,
+  type Roster,
+  type ScheduleRecord,
+} from '../../../chat/tables/schedule-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { scheduleLimits } from '../../../model/content/on-call.js';
 import { day } from '../../../platform/time/durations.js';

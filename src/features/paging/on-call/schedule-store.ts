@@ -7,23 +7,24 @@ import { ChatError } from '../../../chat/errors/chat-error.js';
 import { Rota } from '../../../chat/people/rota.js';
 import { readAllSchedules, readRotas } from '../../../chat/people/schedule-lookup.js';
 import { isTeamReservation, reserveTeamName } from '../../../chat/people/team-reservation.js';
-import { Staff } from '../../../chat/service/staff.js';
-import type { Actor } from '../../../chat/service/staff.js';
+import { Staff, type Actor } from '../../../chat/service/staff.js';
 import { requireWhole } from '../../../chat/store-access/import-state.js';
 import { read, readRows } from '../../../chat/store-access/read-rows.js';
 import { deleteRows, transact } from '../../../chat/store-access/transaction.js';
-import { recordAt } from '../../../chat/tables/schedule-tables.js';
-import type { StoredLayer } from '../../../chat/tables/schedule-tables.js';
+import { recordAt, type StoredLayer } from '../../../chat/tables/schedule-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { scheduleLimits } from '../../../model/content/on-call.js';
-import type { EditTiming, ScheduleCalendar, ScheduleSettings } from '../../../model/content/on-call.js';
+import {
+  scheduleLimits,
+  type EditTiming,
+  type ScheduleCalendar,
+  type ScheduleSettings,
+} from '../../../model/content/on-call.js';
 import { adminTables } from '../../workspace/admin/tables.js';
 import { putNotice } from './change-notices.js';
 import { Coverage, periodsFrom } from './coverage.js';
 import { partBefore } from './overrides.js';
 import { onCallReasons } from './reasons.js';
-import { writeRota } from './schedule-changes.js';
-import type { ScheduleChanges } from './schedule-changes.js';
+import { writeRota, type ScheduleChanges } from './schedule-changes.js';
 import { editOf } from './schedule-edit.js';
 import { closePast, putSeenRoster, readSeenRoster, rosterOf } from './schedule-history.js';
 import { accountIdOf, isAdmin } from './schedule-rights.js';

@@ -5,20 +5,18 @@ import { ChatError } from '../../../chat/errors/chat-error.js';
 import { Rota } from '../../../chat/people/rota.js';
 import { readAllSchedules } from '../../../chat/people/schedule-lookup.js';
 import { checkedTeamName } from '../../../chat/people/team-lookup.js';
-import { readStaff } from '../../../chat/service/staff.js';
-import type { Actor } from '../../../chat/service/staff.js';
+import { readStaff, type Actor } from '../../../chat/service/staff.js';
 import { readRow } from '../../../chat/store-access/read-rows.js';
-import { recordAt, teamOfEntry } from '../../../chat/tables/schedule-tables.js';
-import type { StoredLayer } from '../../../chat/tables/schedule-tables.js';
+import { recordAt, teamOfEntry, type StoredLayer } from '../../../chat/tables/schedule-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { scheduleLimits } from '../../../model/content/on-call.js';
-import type {
-  EditTiming,
-  OnCall,
-  Schedule,
-  ScheduleCalendar,
-  SchedulePreview,
-  ScheduleSettings,
+import {
+  scheduleLimits,
+  type EditTiming,
+  type OnCall,
+  type Schedule,
+  type ScheduleCalendar,
+  type SchedulePreview,
+  type ScheduleSettings,
 } from '../../../model/content/on-call.js';
 import { day } from '../../../platform/time/durations.js';
 import type { Reachability } from '../escalation/reachability.js';

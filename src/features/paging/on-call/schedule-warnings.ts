@@ -1,7 +1,6 @@
 import type { Time } from '../../../chat/context/types.js';
 import { teamOfEntry } from '../../../chat/tables/schedule-tables.js';
-import { scheduleLimits } from '../../../model/content/on-call.js';
-import type { ScheduleWarning } from '../../../model/content/on-call.js';
+import { scheduleLimits, type ScheduleWarning } from '../../../model/content/on-call.js';
 import { day } from '../../../platform/time/durations.js';
 import { WallClock } from '../../../platform/time/wall-clock.js';
 import type { Reachability } from '../escalation/reachability.js';

@@ -1,7 +1,6 @@
 import { tables } from '../../../chat/tables/tables.js';
 import { amount } from '../../../platform/text/amount.js';
-import { endedByRestore, deletedByRotation } from '../../secrets/secret.js';
-import type { Secret } from '../../secrets/secret.js';
+import { endedByRestore, deletedByRotation, type Secret } from '../../secrets/secret.js';
 import { onCallTables } from './tables.js';
 
 export const onCallSecrets: readonly Secret[] = [

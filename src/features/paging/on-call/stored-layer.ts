@@ -1,6 +1,5 @@
 import type { StoredLayer } from '../../../chat/tables/schedule-tables.js';
-import { hasLayerOptions } from '../../../model/content/on-call.js';
-import type { Layer } from '../../../model/content/on-call.js';
+import { hasLayerOptions, type Layer } from '../../../model/content/on-call.js';
 
 export function toStoredLayer(layer: Layer, entryOf: (name: string) => string = (name) => name): StoredLayer {
   const { people, start, turnHours, restrictions, from = '', end = '' } = layer;

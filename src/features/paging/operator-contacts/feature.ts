@@ -1,8 +1,7 @@
 import { contactMethodsFeature } from '../contact-methods/feature.js';
 import { defineFeature } from '../../define-feature.js';
 import { notificationsFeature } from '../../messaging/notifications/feature.js';
-import { OperatorContacts } from './operator-contacts.js';
-import type { Contacts } from './operator-contacts.js';
+import { OperatorContacts, type Contacts } from './operator-contacts.js';
 
 type OperatorContactsOptions = {
   /** Keeps the contacts outside the store. It also gets unchanged ones. Default: they are not kept. */

@@ -3,19 +3,21 @@
 // compares the two on random policies.
 import type { GroupAccess } from '../../../chat/membership/access.js';
 import { memberPages } from '../../../chat/membership/member-pages.js';
-import { hasNames } from '../../../chat/tables/policy-tables.js';
-import type { PolicyStep } from '../../../chat/tables/policy-tables.js';
+import { hasNames, type PolicyStep } from '../../../chat/tables/policy-tables.js';
 import { Addressees } from '../../../chat/urgent/addressees.js';
 import { membersNumbered, membersOfStep } from '../../../chat/urgent/recipients.js';
 import { findStandIns } from '../../../chat/urgent/stand-ins.js';
 import { readStepTeams } from '../../../chat/urgent/step-teams.js';
-import { maxListed } from '../../../model/content/escalation-paths.js';
-import type { PathPerson, PathStage, PathTeam } from '../../../model/content/escalation-paths.js';
+import {
+  maxListed,
+  type PathPerson,
+  type PathStage,
+  type PathTeam,
+} from '../../../model/content/escalation-paths.js';
 import type { DeliveryMethod } from '../../../model/content/urgent-timeline.js';
 import { emailsAtOnce } from '../escalation/open-escalation.js';
 import type { PathPeople, Person, PersonFacts } from './path-people.js';
-import { StepChecker } from './step-checker.js';
-import type { StepCheckerDependencies } from './step-checker.js';
+import { StepChecker, type StepCheckerDependencies } from './step-checker.js';
 
 /** A stage before its people are looked at. */
 type Plan = Pick<PathStage, 'stage' | 'step' | 'afterSeconds' | 'teams' | 'hook'> & {

@@ -5,14 +5,12 @@ import { authorize } from '../../../chat/membership/group-permissions.js';
 import { readPolicy } from '../../../chat/membership/read-policy.js';
 import { foldUsername } from '../../../chat/people/username.js';
 import { teamNamesIn } from '../../../chat/urgent/step-teams.js';
-import { urgentLimits } from '../../../model/content/urgent.js';
-import type { EscalationStep } from '../../../model/content/urgent.js';
+import { urgentLimits, type EscalationStep } from '../../../model/content/urgent.js';
 import { maxNameLength } from '../../../model/limits.js';
 import type { PolicyReach, StepReach } from '../../../model/policy-reach.js';
 import { escalationReasons } from '../escalation/reasons.js';
 import { requireSharedRules } from '../escalation/shared-policies.js';
-import { StepChecker } from './step-checker.js';
-import type { NamedStep, StepCheckerDependencies } from './step-checker.js';
+import { StepChecker, type NamedStep, type StepCheckerDependencies } from './step-checker.js';
 
 /** Shows a channel's owners whom each step reaches. Guests learn no team and no member of one. */
 export class PolicyPreviews {

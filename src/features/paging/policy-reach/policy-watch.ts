@@ -14,10 +14,8 @@ import type { ChangeBatch } from '../../../storage/kv/store.js';
 import type { Notices } from '../notices/notices.js';
 import { mailTables } from '../../messaging/notifications/email/mail-tables.js';
 import { policyChangeOf, sharedTopic, staffTopic } from './policy-change.js';
-import { StepChecker } from './step-checker.js';
-import type { StepCheckerDependencies } from './step-checker.js';
-import { policyReachTables } from './tables.js';
-import type { EmptyStepRecord } from './tables.js';
+import { StepChecker, type StepCheckerDependencies } from './step-checker.js';
+import { policyReachTables, type EmptyStepRecord } from './tables.js';
 
 /** Milliseconds. The sweep finds what no change announces, such as an expired session. */
 const interval = 15_000;

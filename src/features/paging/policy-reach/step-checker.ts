@@ -4,16 +4,18 @@ import { findProfile } from '../../../chat/people/account-lookup.js';
 import { teamInGroup, toTeam } from '../../../chat/people/team-lookup.js';
 import { foldUsername } from '../../../chat/people/username.js';
 import { read, readRow } from '../../../chat/store-access/read-rows.js';
-import { hasNames } from '../../../chat/tables/policy-tables.js';
-import type { PolicyStep } from '../../../chat/tables/policy-tables.js';
+import { hasNames, type PolicyStep } from '../../../chat/tables/policy-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { activePeople, membersNamed } from '../../../chat/urgent/recipients.js';
 import { findStandIns } from '../../../chat/urgent/stand-ins.js';
-import { readWholeStepTeams, teamNamesIn } from '../../../chat/urgent/step-teams.js';
-import type { StepNames, StepTeam } from '../../../chat/urgent/step-teams.js';
+import {
+  readWholeStepTeams,
+  teamNamesIn,
+  type StepNames,
+  type StepTeam,
+} from '../../../chat/urgent/step-teams.js';
 import type { EscalationStep } from '../../../model/content/urgent.js';
-import { maxPreviewed } from '../../../model/policy-reach.js';
-import type { HookState, StepReach } from '../../../model/policy-reach.js';
+import { maxPreviewed, type HookState, type StepReach } from '../../../model/policy-reach.js';
 import type { HookClient } from '../../integrations/bots/outgoing-hooks/hook-client.js';
 import { botTables } from '../../integrations/bots/tables.js';
 import type { ContactMethods } from '../contact-methods/contact-methods.js';

@@ -6,13 +6,10 @@ import { tables } from '../../../chat/tables/tables.js';
 import { SingletonJob } from '../../../chat/tasks/singleton-job.js';
 import { withReadBarrier } from '../../../storage/kv/read-barrier.js';
 import type { ChangeBatch, Key } from '../../../storage/kv/store.js';
-import { alertTables } from '../alerts/tables.js';
-import type { AlertRow } from '../alerts/tables.js';
+import { alertTables, type AlertRow } from '../alerts/tables.js';
 import type { AlertChannel } from './alert-channel.js';
-import { isAboutNode, isOpen, isRowOf } from './alert-posts.js';
-import type { AlertPosts } from './alert-posts.js';
-import { channelConditions, isAboutChannel, isOutage } from './health.js';
-import type { Condition, Health } from './health.js';
+import { isAboutNode, isOpen, isRowOf, type AlertPosts } from './alert-posts.js';
+import { channelConditions, isAboutChannel, isOutage, type Condition, type Health } from './health.js';
 import { OutageMemory } from './outage-memory.js';
 
 /** Milliseconds between looks at the conditions, which are in memory. */

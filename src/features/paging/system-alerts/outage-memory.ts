@@ -1,5 +1,4 @@
-import { isOutage } from './health.js';
-import type { Condition, Health } from './health.js';
+import { isOutage, type Condition, type Health } from './health.js';
 
 /** Milliseconds after an outage in which other nodes may still be reporting it. */
 const echoTime = 30_000;

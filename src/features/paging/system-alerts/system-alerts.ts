@@ -9,14 +9,11 @@ import type { Mailer } from '../../messaging/notifications/email/mailer.js';
 import { readMailBox } from '../../messaging/notifications/email/mail-store.js';
 import type { DevicePush } from '../../messaging/notifications/push/device-push.js';
 import type { ContactMethods } from '../contact-methods/contact-methods.js';
-import { AlertChannel } from './alert-channel.js';
-import type { Person } from './alert-channel.js';
+import { AlertChannel, type Person } from './alert-channel.js';
 import { readDelivery } from './alert-delivery.js';
-import { AlertJob } from './alert-job.js';
-import type { AlertJobOptions } from './alert-job.js';
+import { AlertJob, type AlertJobOptions } from './alert-job.js';
 import { AlertPosts, isOpen, isRowOf } from './alert-posts.js';
-import type { Condition } from './health.js';
-import { isAboutChannel } from './health.js';
+import { isAboutChannel, type Condition } from './health.js';
 import type { Alerts } from '../alerts/alerts.js';
 
 /** `push` and `email`: whether the person can be notified that way. */

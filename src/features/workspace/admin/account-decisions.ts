@@ -9,10 +9,8 @@ import type { ServiceTransaction } from '../../../chat/service/service-transacti
 import type { Actor } from '../../../chat/service/staff.js';
 import type { Results } from '../../../chat/store-access/read-rows.js';
 import type { AccountRecord } from '../../../chat/tables/account-tables.js';
-import { orderFor } from './account-orders.js';
-import type { AccountOrders } from './account-orders.js';
-import { adminTables } from './tables.js';
-import type { OrderRecord } from './tables.js';
+import { orderFor, type AccountOrders } from './account-orders.js';
+import { adminTables, type OrderRecord } from './tables.js';
 
 type PlaceOptions<Reads> = {
   readonly reads?: Reads;

@@ -11,8 +11,7 @@ import { WorkReconciler } from '../../../chat/tasks/work-reconciler.js';
 import { insertAccount } from './insert-account.js';
 import { readAccount } from './managed-accounts.js';
 import { adminReasons } from './reasons.js';
-import { adminTables } from './tables.js';
-import type { OrderRecord } from './tables.js';
+import { adminTables, type OrderRecord } from './tables.js';
 
 type Order = RowOf<typeof adminTables.order>;
 

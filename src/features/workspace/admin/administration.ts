@@ -9,14 +9,17 @@ import { cleanDisplayName } from '../../../chat/people/profile-text.js';
 import { foldUsername, validateAnyName, validateUsername } from '../../../chat/people/username.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { LegalHoldList } from '../../../chat/service/legal-hold-list.js';
-import { isStaff, readStaff } from '../../../chat/service/staff.js';
-import type { Actor } from '../../../chat/service/staff.js';
+import { isStaff, readStaff, type Actor } from '../../../chat/service/staff.js';
 import { isSuspended } from '../../../chat/service/suspension.js';
 import { isBot } from '../../../model/bots.js';
 import type { AccountDecisions } from './account-decisions.js';
 import { noOrder, orderFor } from './account-orders.js';
-import type { AccountQuery } from './managed-accounts.js';
-import { listManagedAccounts, readAccount, readManagedAccount } from './managed-accounts.js';
+import {
+  listManagedAccounts,
+  readAccount,
+  readManagedAccount,
+  type AccountQuery,
+} from './managed-accounts.js';
 import { adminReasons } from './reasons.js';
 import type { OrderRecord } from './tables.js';
 

@@ -15,8 +15,7 @@ import type { Actor } from '../../../chat/service/staff.js';
 import { readRow } from '../../../chat/store-access/read-rows.js';
 import { changeGroup } from '../../../chat/writer/change-group.js';
 import { shownName } from './group-name.js';
-import type { GroupSubject } from './group-subject.js';
-import { findGroupId } from './group-subject.js';
+import { findGroupId, type GroupSubject } from './group-subject.js';
 import { canOwn, isOrphaned } from './is-orphaned.js';
 import { adminReasons } from './reasons.js';
 

@@ -1,7 +1,6 @@
 import { foldUsername } from '../../../chat/people/username.js';
 import { tryTransact } from '../../../chat/store-access/transaction.js';
-import type { AccountRecord } from '../../../chat/tables/account-tables.js';
-import { plainAccount } from '../../../chat/tables/account-tables.js';
+import { plainAccount, type AccountRecord } from '../../../chat/tables/account-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { CommitResult, Store } from '../../../storage/kv/store.js';
 

@@ -12,8 +12,7 @@ import type { ServiceInvitationRecord } from '../../../chat/tables/service-table
 import { staffReader } from '../../../chat/service/staff-reader.js';
 import { recentAuditEntries } from '../../../chat/service/recent-audit-entries.js';
 import { defaultSettings } from '../../../chat/service/service-settings.js';
-import { isStaff, readStaff } from '../../../chat/service/staff.js';
-import type { Actor } from '../../../chat/service/staff.js';
+import { isStaff, readStaff, type Actor } from '../../../chat/service/staff.js';
 import { isSuspended } from '../../../chat/service/suspension.js';
 import { read, readRow } from '../../../chat/store-access/read-rows.js';
 import type { RowOf } from '../../../chat/tables/table.js';

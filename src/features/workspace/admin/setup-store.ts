@@ -12,8 +12,7 @@ import { deleteIfUnchanged, tryTransact } from '../../../chat/store-access/trans
 import { tables } from '../../../chat/tables/tables.js';
 import { shownName } from './group-name.js';
 import { adminReasons } from './reasons.js';
-import { adminTables, initialSetup } from './tables.js';
-import type { SetupRecord } from './tables.js';
+import { adminTables, initialSetup, type SetupRecord } from './tables.js';
 
 /** Workspaces from before the Standard layout may have no setup. */
 const noSetup: SetupRecord = { name: '', defaultLayout: 'bubbles', defaultGroups: [] };

@@ -1,11 +1,9 @@
 import { keyIn } from '../../../chat/tables/partitions.js';
-import { defineRecord, kinds, optionalSince, since } from '../../../chat/tables/record.js';
-import type { RecordOf } from '../../../chat/tables/record.js';
+import { defineRecord, kinds, optionalSince, since, type RecordOf } from '../../../chat/tables/record.js';
 import { isAdmission } from '../../../chat/tables/service-tables.js';
 import { defineTable } from '../../../chat/tables/table.js';
 import { layoutNames } from '../../../model/layout.js';
-import { setupSteps } from '../../../model/service-setup.js';
-import type { SetupStep } from '../../../model/service-setup.js';
+import { setupSteps, type SetupStep } from '../../../model/service-setup.js';
 
 const { text, time, flag, maybe, listOf, oneOf } = kinds;
 

@@ -7,8 +7,7 @@ import { transact } from '../../../chat/store-access/transaction.js';
 import type { Background } from '../../../chat/tasks/background.js';
 import { Job } from '../../../platform/jobs/job.js';
 import type { ChangeBatch } from '../../../storage/kv/store.js';
-import { maintenanceTables } from './tables.js';
-import type { WindowRecord } from './tables.js';
+import { maintenanceTables, type WindowRecord } from './tables.js';
 
 const { maintenance } = maintenanceTables;
 

@@ -1,9 +1,7 @@
 import { MaintenanceService } from '../../../api/holdfast/internal/v1/maintenance_pb.js';
 import { operatorOnly } from '../../../rpc/auth/policies.js';
-import { unary } from '../../../rpc/route.js';
-import type { Routes } from '../../../rpc/route.js';
-import { maxMaintenance } from './maintenance-windows.js';
-import type { MaintenanceWindows } from './maintenance-windows.js';
+import { unary, type Routes } from '../../../rpc/route.js';
+import { maxMaintenance, type MaintenanceWindows } from './maintenance-windows.js';
 
 const { method } = MaintenanceService;
 

@@ -9,8 +9,7 @@ import { foldUsername } from '../../../chat/people/username.js';
 import type { MessageRecord } from '../../../chat/tables/message-record.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { read } from '../../../chat/store-access/read-rows.js';
-import { moderationTables } from './tables.js';
-import type { ServiceReportRecord } from './tables.js';
+import { moderationTables, type ServiceReportRecord } from './tables.js';
 
 export type Reported = { readonly conversationId: string; readonly seq: number };
 

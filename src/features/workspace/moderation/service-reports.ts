@@ -12,10 +12,8 @@ import type { Actor } from '../../../chat/service/staff.js';
 import { readRow } from '../../../chat/store-access/read-rows.js';
 import { SingletonJob } from '../../../chat/tasks/singleton-job.js';
 import { readAuthors } from './message-authors.js';
-import { isThere, readReported, readReporters, showReported } from './reported-messages.js';
-import type { Reported } from './reported-messages.js';
-import { moderationTables } from './tables.js';
-import type { ServiceReportRecord, ServiceReportedRecord } from './tables.js';
+import { isThere, readReported, readReporters, showReported, type Reported } from './reported-messages.js';
+import { moderationTables, type ServiceReportRecord, type ServiceReportedRecord } from './tables.js';
 
 /** Maximum number of messages with open reports. */
 const mostMessages = 500;

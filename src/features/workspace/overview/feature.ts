@@ -2,8 +2,7 @@ import { adminFeature } from '../admin/feature.js';
 import { defineFeature } from '../../define-feature.js';
 import { drillsFeature } from '../../paging/drills/feature.js';
 import { escalationFeature } from '../../paging/escalation/feature.js';
-import { Overview } from './overview.js';
-import type { OutageAlerts } from './overview.js';
+import { Overview, type OutageAlerts } from './overview.js';
 import { overviewRoutes } from './routes.js';
 
 type OverviewFeatureOptions = {

@@ -7,8 +7,7 @@ import type { LastBackup } from '../admin/last-backup.js';
 import { readDrills } from '../../paging/drills/drill-rows.js';
 import { drillTables } from '../../paging/drills/tables.js';
 import type { Reachability } from '../../paging/escalation/reachability.js';
-import { findUnreachable } from './unreachable-people.js';
-import type { UnreachablePeople } from './unreachable-people.js';
+import { findUnreachable, type UnreachablePeople } from './unreachable-people.js';
 
 /** Which ways of reporting an outage this server has in its configuration. */
 export type OutageAlerts = { readonly alertWebhook: boolean; readonly heartbeat: boolean };

@@ -1,7 +1,6 @@
 import { AdminService } from '../../../api/holdfast/v1/admin_pb.js';
 import { admin } from '../../../rpc/auth/policies.js';
-import { unary } from '../../../rpc/route.js';
-import type { Routes } from '../../../rpc/route.js';
+import { unary, type Routes } from '../../../rpc/route.js';
 import type { Overview } from './overview.js';
 
 const { method } = AdminService;

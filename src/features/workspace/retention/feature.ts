@@ -4,8 +4,7 @@ import { filesFeature } from '../../messaging/files/feature.js';
 import { stickersFeature } from '../../messaging/stickers/feature.js';
 import { holdActions } from './audit-actions.js';
 import { LegalHolds } from './legal-holds.js';
-import type { RetentionOptions } from './retention.js';
-import { Retention } from './retention.js';
+import { Retention, type RetentionOptions } from './retention.js';
 import { retentionRoutes } from './routes.js';
 import { retentionTables } from './tables.js';
 

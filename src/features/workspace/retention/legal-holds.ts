@@ -15,8 +15,7 @@ import { LegalHoldList } from '../../../chat/service/legal-hold-list.js';
 import type { Actor } from '../../../chat/service/staff.js';
 import { readRow } from '../../../chat/store-access/read-rows.js';
 import { changeGroup } from '../../../chat/writer/change-group.js';
-import type { GroupSubject } from '../admin/group-subject.js';
-import { findGroupId } from '../admin/group-subject.js';
+import { findGroupId, type GroupSubject } from '../admin/group-subject.js';
 import { readAccount } from '../admin/managed-accounts.js';
 import { retentionReasons } from './reasons.js';
 

@@ -1,9 +1,7 @@
 import { AdminService } from '../../../api/holdfast/v1/admin_pb.js';
 import { admin } from '../../../rpc/auth/policies.js';
-import { unary } from '../../../rpc/route.js';
-import type { Routes } from '../../../rpc/route.js';
-import type { ApiSubject } from '../admin/group-routes.js';
-import { decodeGroupSubject } from '../admin/group-routes.js';
+import { unary, type Routes } from '../../../rpc/route.js';
+import { decodeGroupSubject, type ApiSubject } from '../admin/group-routes.js';
 import type { HoldSubject, LegalHolds } from './legal-holds.js';
 
 const { method } = AdminService;

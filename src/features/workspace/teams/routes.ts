@@ -1,8 +1,7 @@
 import { TeamChange as ApiChange, TeamService } from '../../../api/holdfast/v1/team_pb.js';
 import type { TeamChange } from '../../../model/teams.js';
 import { admin, session, sessionOrOperator } from '../../../rpc/auth/policies.js';
-import { unary } from '../../../rpc/route.js';
-import type { Routes } from '../../../rpc/route.js';
+import { unary, type Routes } from '../../../rpc/route.js';
 import type { TeamStore } from './team-store.js';
 
 const { method } = TeamService;

@@ -1,8 +1,13 @@
 import type { Core } from '../../../chat/chat-host.js';
 import { requireUnencrypted } from '../../../chat/context/ids.js';
 import { addedAtOnce } from '../../../model/limits.js';
-import { maxTeamMembers, maxTeams } from '../../../model/teams.js';
-import type { Team, TeamChange, TeamSummary } from '../../../model/teams.js';
+import {
+  maxTeamMembers,
+  maxTeams,
+  type Team,
+  type TeamChange,
+  type TeamSummary,
+} from '../../../model/teams.js';
 import type { Caller } from '../../../chat/context/types.js';
 import { afterCommit } from '../../../chat/errors/after-commit.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
@@ -15,8 +20,8 @@ import {
   readWholeTeams,
   teamInGroup,
   toTeam,
+  type FoundTeam,
 } from '../../../chat/people/team-lookup.js';
-import type { FoundTeam } from '../../../chat/people/team-lookup.js';
 import { reserveTeamName } from '../../../chat/people/team-reservation.js';
 import { foldUsername, validateUsername } from '../../../chat/people/username.js';
 import type { AccountRecord } from '../../../chat/tables/account-tables.js';

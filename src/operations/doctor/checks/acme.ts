@@ -1,8 +1,7 @@
 import { isWildcard } from '../../../adapters/acme/certificate-authority.js';
 import type { PublicCertificate } from '../../../api/holdfast/internal/v1/certificate_pb.js';
 import type { CheckContext } from '../check-context.js';
-import { failure, ok, skipped, warning } from '../finding.js';
-import type { Finding } from '../finding.js';
+import { failure, ok, skipped, warning, type Finding } from '../finding.js';
 import { Unavailable } from '../probes/attempt.js';
 import { dateOf } from './expiry.js';
 

@@ -6,14 +6,11 @@ import { NodeHealth } from '../../../api/holdfast/v1/cluster_pb.js';
 import { isLoopback } from '../../../cluster/etcd-supervisor/listen-address.js';
 import { formatAddress } from '../../../cluster/etcd-supervisor/peers.js';
 import { peerTlsOf } from '../../../config/config.js';
-import { respondingNodes } from '../check-context.js';
-import type { CheckContext } from '../check-context.js';
-import { failure } from '../finding.js';
-import type { Finding } from '../finding.js';
+import { respondingNodes, type CheckContext } from '../check-context.js';
+import { failure, type Finding } from '../finding.js';
 import { Unavailable } from '../probes/attempt.js';
 import { stopped } from '../probes/local-status.js';
-import { askRaftPorts } from '../probes/raft-ports.js';
-import type { Member } from '../probes/raft-ports.js';
+import { askRaftPorts, type Member } from '../probes/raft-ports.js';
 
 const guide = 'docs/admin/cluster.md#change-the-address-of-a-node';
 

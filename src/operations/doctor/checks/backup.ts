@@ -1,16 +1,17 @@
 import { withPeriod } from '../../../platform/text/with-period.js';
-import { snapshotsFolder, targetName } from '../../../config/backup-config.js';
-import type { BackupConfig } from '../../../config/backup-config.js';
+import { snapshotsFolder, targetName, type BackupConfig } from '../../../config/backup-config.js';
 import type { Config } from '../../../config/config.js';
 import { adviceConditions, scheduleConditions, utc } from '../../scheduled-backups/backup-conditions.js';
 import { backupPlan, hasSnapshots, snapshotsPath } from '../../scheduled-backups/daily-snapshots.js';
 import { isOnDataDisk } from '../../scheduled-backups/data-disk.js';
-import { describeSchedule, emptyRecord } from '../../scheduled-backups/schedule-record.js';
-import type { ScheduleRecord } from '../../scheduled-backups/schedule-record.js';
+import {
+  describeSchedule,
+  emptyRecord,
+  type ScheduleRecord,
+} from '../../scheduled-backups/schedule-record.js';
 import type { CheckContext } from '../check-context.js';
 import { findingOf } from '../condition-findings.js';
-import { ok, orOk, skipped, warning } from '../finding.js';
-import type { Finding } from '../finding.js';
+import { ok, orOk, skipped, warning, type Finding } from '../finding.js';
 import { Unavailable } from '../probes/attempt.js';
 
 const retryAdvice = 'Run "holdfast backup --now", and fix any problems it reports.';

@@ -1,8 +1,6 @@
 import { ClockState, NodeHealth } from '../../../api/holdfast/v1/cluster_pb.js';
-import { respondingNodes } from '../check-context.js';
-import type { CheckContext } from '../check-context.js';
-import { orOk, skipped, warning } from '../finding.js';
-import type { Finding } from '../finding.js';
+import { respondingNodes, type CheckContext } from '../check-context.js';
+import { orOk, skipped, warning, type Finding } from '../finding.js';
 import { Unavailable } from '../probes/attempt.js';
 
 /** Milliseconds, as between running nodes. */

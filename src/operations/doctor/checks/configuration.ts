@@ -1,14 +1,11 @@
 import { checkDataLayout } from '../../../cluster/etcd-supervisor/data-layout.js';
 import { describeDifference } from '../../../cluster/etcd-supervisor/peers.js';
 import { FolderError } from '../../../platform/folder/folder-error.js';
-import { ConfigError } from '../../../config/config.js';
-import type { Config } from '../../../config/config.js';
-import { readLocalConfig } from '../../../config/local-config.js';
-import type { LocalConfigRequest } from '../../../config/local-config.js';
+import { ConfigError, type Config } from '../../../config/config.js';
+import { readLocalConfig, type LocalConfigRequest } from '../../../config/local-config.js';
 import { requireSafeAddresses } from '../../../transport/network/bind-address.js';
 import type { CheckContext } from '../check-context.js';
-import { failure, orOk, warning } from '../finding.js';
-import type { Finding } from '../finding.js';
+import { failure, orOk, warning, type Finding } from '../finding.js';
 import { Unavailable } from '../probes/attempt.js';
 
 export type UsableConfig = {

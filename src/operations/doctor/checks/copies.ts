@@ -1,8 +1,6 @@
-import { NodeHealth } from '../../../api/holdfast/v1/cluster_pb.js';
-import type { Node } from '../../../api/holdfast/v1/cluster_pb.js';
+import { NodeHealth, type Node } from '../../../api/holdfast/v1/cluster_pb.js';
 import type { CheckContext } from '../check-context.js';
-import { orOk, skipped, warning } from '../finding.js';
-import type { Finding } from '../finding.js';
+import { orOk, skipped, warning, type Finding } from '../finding.js';
 import { Unavailable } from '../probes/attempt.js';
 
 /** Whether each node has its copies of files and of packed messages. */

@@ -3,8 +3,7 @@ import { DataFolder } from '../../../storage/lmdb/data-folder.js';
 import { restoreAdvice } from '../../backup/restore-advice.js';
 import type { Config } from '../../../config/config.js';
 import { recordDamaged } from '../../../node/repair/repair-conditions.js';
-import { failure } from '../finding.js';
-import type { Finding } from '../finding.js';
+import { failure, type Finding } from '../finding.js';
 
 /** Whether a stopped single server's database is damaged. Other checks report a folder that cannot be read. */
 export async function checkDatabase(config: Config): Promise<Finding[]> {

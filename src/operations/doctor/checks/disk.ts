@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs';
 import type { CheckContext } from '../check-context.js';
-import { failure, ok, skipped, warning } from '../finding.js';
-import type { Finding } from '../finding.js';
+import { failure, ok, skipped, warning, type Finding } from '../finding.js';
 import { Unavailable, attempt } from '../probes/attempt.js';
 import { forbidden } from '../probes/local-status.js';
 

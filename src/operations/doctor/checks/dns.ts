@@ -8,8 +8,7 @@ import { readReferrals, whyUnchecked } from '../../../node/delegation/parent-zon
 import { addressDoubt } from '../../../node/delegation/zone-advice.js';
 import type { CheckContext } from '../check-context.js';
 import { findingOf } from '../condition-findings.js';
-import { about, failure, ok, orOk, skipped, warning } from '../finding.js';
-import type { Finding } from '../finding.js';
+import { about, failure, ok, orOk, skipped, warning, type Finding } from '../finding.js';
 import { Unavailable, attempt } from '../probes/attempt.js';
 
 /** Whether the parent zone delegates the public URL's host to the members, and whether each of them answers. */

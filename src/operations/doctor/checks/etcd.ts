@@ -3,8 +3,7 @@ import { EngineError } from '../../../cluster/etcd-supervisor/engine-error.js';
 import { parseVersion } from '../../../cluster/etcd-supervisor/etcd-version.js';
 import { findEtcd } from '../../../cluster/etcd-supervisor/find-etcd.js';
 import type { CheckContext } from '../check-context.js';
-import { failure, orOk, warning } from '../finding.js';
-import type { Finding } from '../finding.js';
+import { failure, orOk, warning, type Finding } from '../finding.js';
 import { Unavailable } from '../probes/attempt.js';
 
 const advice =

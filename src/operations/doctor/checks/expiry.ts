@@ -1,6 +1,5 @@
 import type { X509Certificate } from 'node:crypto';
-import { failure, ok, warning } from '../finding.js';
-import type { Finding } from '../finding.js';
+import { failure, ok, warning, type Finding } from '../finding.js';
 
 const maxNotice = 14 * 86_400_000;
 

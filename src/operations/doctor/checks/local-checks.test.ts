@@ -16,8 +16,8 @@ import {
   NodeFault,
   NodeHealth,
   SpaceLevel,
+  type GetStatusResponse,
 } from '../../../api/holdfast/v1/cluster_pb.js';
-import type { GetStatusResponse } from '../../../api/holdfast/v1/cluster_pb.js';
 import { FolderError } from '../../../platform/folder/folder-error.js';
 import { conditionKinds } from '../../../node/conditions/condition-kinds.js';
 import { readLastExit, writeLastExit } from '../../../process/last-exit.js';

@@ -2,8 +2,7 @@ import { AccessTokens } from '../../../adapters/smtp/access-tokens.js';
 import { TokenFile } from '../../../adapters/smtp/token-file.js';
 import { formatAddress } from '../../../cluster/etcd-supervisor/peers.js';
 import type { CheckContext } from '../check-context.js';
-import { failure, ok, skipped } from '../finding.js';
-import type { Finding } from '../finding.js';
+import { failure, ok, skipped, type Finding } from '../finding.js';
 import { Unavailable, attempt } from '../probes/attempt.js';
 
 /** Connects to the mail server and logs in. Sends no mail. */

@@ -1,8 +1,7 @@
 import { isIP } from 'node:net';
 import { AddressBook } from '../../../cluster/names/address-book.js';
 import type { CheckContext } from '../check-context.js';
-import { about, failure, ok, orOk } from '../finding.js';
-import type { Finding } from '../finding.js';
+import { about, failure, ok, orOk, type Finding } from '../finding.js';
 import { Unavailable } from '../probes/attempt.js';
 
 /** Whether `host` and the names of the members resolve on this machine. */

@@ -1,5 +1,4 @@
-import { createServer as httpServer } from 'node:http';
-import type { RequestListener } from 'node:http';
+import { createServer as httpServer, type RequestListener } from 'node:http';
 import { createServer as httpsServer } from 'node:https';
 import { createServer } from 'node:net';
 import { create } from '@bufbuild/protobuf';
@@ -17,8 +16,8 @@ import {
   raftWith,
   statusWith,
   storedWith,
+  type Changes,
 } from '../../../../test/testkit/server/doctor-context.js';
-import type { Changes } from '../../../../test/testkit/server/doctor-context.js';
 import { ListCertificatesResponseSchema } from '../../../api/holdfast/internal/v1/certificate_pb.js';
 import { publicClusterId } from '../../../node/status/public-cluster-id.js';
 import { stopped } from '../probes/local-status.js';

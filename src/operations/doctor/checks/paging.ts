@@ -8,8 +8,7 @@ import type {
 import { Pushover } from '../../../adapters/phones/pushover.js';
 import { Twilio } from '../../../adapters/phones/twilio.js';
 import type { CheckContext } from '../check-context.js';
-import { failure, ok, skipped, warning } from '../finding.js';
-import type { Finding } from '../finding.js';
+import { failure, ok, skipped, warning, type Finding } from '../finding.js';
 import { Unavailable, attempt } from '../probes/attempt.js';
 
 const manual = '(docs/admin/paging.md)';

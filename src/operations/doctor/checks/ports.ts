@@ -1,10 +1,8 @@
 import { formatAddress, parseAddress } from '../../../cluster/etcd-supervisor/peers.js';
 import { busyPorts } from '../../../node/delegation/busy-ports.js';
 import { isUnderRepair } from '../../../node/repair/repair-conditions.js';
-import { respondingNodes } from '../check-context.js';
-import type { CheckContext } from '../check-context.js';
-import { failure, ok, orOk, skipped } from '../finding.js';
-import type { Finding } from '../finding.js';
+import { respondingNodes, type CheckContext } from '../check-context.js';
+import { failure, ok, orOk, skipped, type Finding } from '../finding.js';
 import { Unavailable } from '../probes/attempt.js';
 import { stopped } from '../probes/local-status.js';
 import type { Member } from '../probes/raft-ports.js';

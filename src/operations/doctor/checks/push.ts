@@ -3,11 +3,9 @@ import { AddressRules } from '../../../adapters/outbound-http/address-rules.js';
 import { isPublicContact } from '../../../adapters/push/contact.js';
 import { hostOf } from '../../../transport/network/bind-address.js';
 import type { CheckContext } from '../check-context.js';
-import { ok, skipped, warning } from '../finding.js';
-import type { Finding } from '../finding.js';
+import { ok, skipped, warning, type Finding } from '../finding.js';
 import { Unavailable } from '../probes/attempt.js';
-import { endpointOf } from '../probes/network.js';
-import type { Network } from '../probes/network.js';
+import { endpointOf, type Network } from '../probes/network.js';
 
 /** Users choose their endpoints, so there can be any number of them. */
 const maxServices = 16;

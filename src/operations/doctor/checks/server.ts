@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { NodeHealth } from '../../../api/holdfast/v1/cluster_pb.js';
-import type { GetStatusResponse } from '../../../api/holdfast/v1/cluster_pb.js';
+import { NodeHealth, type GetStatusResponse } from '../../../api/holdfast/v1/cluster_pb.js';
 import { etcdFolder } from '../../../cluster/etcd-supervisor/member-flags.js';
 import { NodeFolder } from '../../../cluster/etcd-supervisor/node-folder.js';
 import { readDamage } from '../../../cluster/repair/repair-record.js';
@@ -12,8 +11,7 @@ import { readLastExit } from '../../../process/last-exit.js';
 import { damageConditions, isUnderRepair } from '../../../node/repair/repair-conditions.js';
 import type { CheckContext } from '../check-context.js';
 import { findingOf } from '../condition-findings.js';
-import { failure, orOk } from '../finding.js';
-import type { Finding } from '../finding.js';
+import { failure, orOk, type Finding } from '../finding.js';
 import { Unavailable } from '../probes/attempt.js';
 import { forbidden, stopped, waiting } from '../probes/local-status.js';
 import { isOwnEtcdUp } from '../probes/raft-ports.js';

@@ -1,7 +1,6 @@
 import { NodeHealth } from '../../../api/holdfast/v1/cluster_pb.js';
 import type { CheckContext } from '../check-context.js';
-import { orOk, skipped } from '../finding.js';
-import type { Finding } from '../finding.js';
+import { orOk, skipped, type Finding } from '../finding.js';
 import { Unavailable } from '../probes/attempt.js';
 
 /** Whether the nodes have compared their settings. They report differences as conditions. */

@@ -2,11 +2,9 @@ import { readFile } from 'node:fs/promises';
 import { hostOf } from '../../../transport/network/bind-address.js';
 import { publicClusterId } from '../../../node/status/public-cluster-id.js';
 import type { CheckContext } from '../check-context.js';
-import { failure, orOk, skipped, warning } from '../finding.js';
-import type { Finding } from '../finding.js';
+import { failure, orOk, skipped, warning, type Finding } from '../finding.js';
 import { Unavailable } from '../probes/attempt.js';
-import { endpointOf } from '../probes/network.js';
-import type { Endpoint, WebResponse } from '../probes/network.js';
+import { endpointOf, type Endpoint, type WebResponse } from '../probes/network.js';
 import { judgeExpiry } from './expiry.js';
 
 /** Whether each address of the public URL responds, with a valid certificate, as this service. */

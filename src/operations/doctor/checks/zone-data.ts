@@ -1,7 +1,5 @@
-import { respondingNodes } from '../check-context.js';
-import type { CheckContext } from '../check-context.js';
-import { orOk, skipped } from '../finding.js';
-import type { Finding } from '../finding.js';
+import { respondingNodes, type CheckContext } from '../check-context.js';
+import { orOk, skipped, type Finding } from '../finding.js';
 import { Unavailable } from '../probes/attempt.js';
 
 /** Age is only a note, because a release of the data usually changes one or two zones. */

@@ -1,11 +1,11 @@
 import { connect } from 'node:net';
-import { Code, ConnectError, createClient } from '@connectrpc/connect';
-import type { Transport } from '@connectrpc/connect';
+import { Code, ConnectError, createClient, type Transport } from '@connectrpc/connect';
 import { createGrpcTransport } from '@connectrpc/connect-node';
-import { CertificateService } from '../../../api/holdfast/internal/v1/certificate_pb.js';
-import type { ListCertificatesResponse } from '../../../api/holdfast/internal/v1/certificate_pb.js';
-import { ClusterService } from '../../../api/holdfast/v1/cluster_pb.js';
-import type { GetStatusResponse } from '../../../api/holdfast/v1/cluster_pb.js';
+import {
+  CertificateService,
+  type ListCertificatesResponse,
+} from '../../../api/holdfast/internal/v1/certificate_pb.js';
+import { ClusterService, type GetStatusResponse } from '../../../api/holdfast/v1/cluster_pb.js';
 import { DeferringSessionManager } from '../../../platform/http2/deferring-session-manager.js';
 import { operatorSocketIn } from '../../operator/operator-client.js';
 import { Unavailable, attempt } from './attempt.js';

@@ -1,18 +1,18 @@
 import type { X509Certificate } from 'node:crypto';
 import { lookup } from 'node:dns/promises';
 import { once } from 'node:events';
-import { request } from 'node:http';
-import type { IncomingMessage } from 'node:http';
-import { connect, isIP } from 'node:net';
-import type { LookupFunction, Socket } from 'node:net';
+import { request, type IncomingMessage } from 'node:http';
+import { connect, isIP, type LookupFunction, type Socket } from 'node:net';
 import { TLSSocket, checkServerIdentity, connect as connectTls } from 'node:tls';
 import { fromJsonString } from '@bufbuild/protobuf';
-import { ClusterService, PingResponseSchema } from '../../../api/holdfast/v1/cluster_pb.js';
-import type { PingResponse } from '../../../api/holdfast/v1/cluster_pb.js';
+import {
+  ClusterService,
+  PingResponseSchema,
+  type PingResponse,
+} from '../../../api/holdfast/v1/cluster_pb.js';
 import { isForeign } from '../../../cluster/etcd-supervisor/listen-address.js';
 import { hostOf } from '../../../transport/network/bind-address.js';
-import { attempt } from './attempt.js';
-import type { Unavailable } from './attempt.js';
+import { attempt, type Unavailable } from './attempt.js';
 
 const maxResponseBytes = 4_096;
 

@@ -1,12 +1,13 @@
 import { ownAddress, raftListenAddress } from '../../../cluster/etcd-supervisor/listen-address.js';
 import type { FolderRecord } from '../../../cluster/etcd-supervisor/node-folder.js';
-import { PeerClient, openTransport } from '../../../cluster/etcd-supervisor/peer-client.js';
-import type { PeerVersions } from '../../../cluster/etcd-supervisor/peer-client.js';
-import type { Address } from '../../../cluster/etcd-supervisor/peers.js';
-import { formatAddress } from '../../../cluster/etcd-supervisor/peers.js';
+import {
+  PeerClient,
+  openTransport,
+  type PeerVersions,
+} from '../../../cluster/etcd-supervisor/peer-client.js';
+import { formatAddress, type Address } from '../../../cluster/etcd-supervisor/peers.js';
 import type { AddressBook } from '../../../cluster/names/address-book.js';
-import { peerTlsOf } from '../../../config/config.js';
-import type { Config } from '../../../config/config.js';
+import { peerTlsOf, type Config } from '../../../config/config.js';
 import { Unavailable, attempt } from './attempt.js';
 
 /** A node and its Raft address. */

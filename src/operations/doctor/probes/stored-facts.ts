@@ -7,10 +7,8 @@ import { fromStored } from '../../../storage/kv/value-checksum.js';
 import { readBackupNote } from '../../backup/backup-note.js';
 import type { Config } from '../../../config/config.js';
 import { openLocalEtcd } from '../../operator/local-etcd.js';
-import { NodeDirectory } from '../../../node/peers/node-directory.js';
-import type { NodeRecord } from '../../../node/peers/node-directory.js';
-import type { ScheduleRecord } from '../../scheduled-backups/schedule-record.js';
-import { scheduleTable } from '../../scheduled-backups/schedule-record.js';
+import { NodeDirectory, type NodeRecord } from '../../../node/peers/node-directory.js';
+import { scheduleTable, type ScheduleRecord } from '../../scheduled-backups/schedule-record.js';
 import { Unavailable, attempt } from './attempt.js';
 
 export type StoredFacts = {

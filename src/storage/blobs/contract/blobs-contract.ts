@@ -1,7 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { blockBytes, hashOf, chunkBytes } from '../blob-store.js';
-import type { BlobStore } from '../blob-store.js';
+import { blockBytes, hashOf, chunkBytes, type BlobStore } from '../blob-store.js';
 
 export type Location = {
   readonly contents: BlobStore;

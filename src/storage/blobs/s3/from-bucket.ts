@@ -1,6 +1,5 @@
 import type { BlobStore, FoundChunk, Chunk } from '../blob-store.js';
-import { copyChunk, isMissing, listBoth, readInTurn, removeFromBoth } from './places.js';
-import type { Places } from './places.js';
+import { copyChunk, isMissing, listBoth, readInTurn, removeFromBoth, type Places } from './places.js';
 
 /**
  * Keeps files on the disks of the nodes. What is still in the bucket is read there, and each node copies it to its own disk.

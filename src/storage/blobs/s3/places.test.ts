@@ -2,13 +2,11 @@ import { randomBytes } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { bytesOf, inChunks } from '../../../../test/testkit/domain/files.js';
 import { temporaryFolder } from '../../../../test/testkit/temporary-folder.js';
-import { BlobError } from '../blob-store.js';
-import type { BlobStore, Chunk } from '../blob-store.js';
+import { BlobError, type BlobStore, type Chunk } from '../blob-store.js';
 import { newName } from '../contract/blobs-contract.js';
 import { DiskBlobs } from '../disk-blobs.js';
 import { FromBucket } from './from-bucket.js';
-import { readInTurn } from './places.js';
-import type { Places } from './places.js';
+import { readInTurn, type Places } from './places.js';
 import { ToBucket } from './to-bucket.js';
 
 /** Where the bucket is does not matter here, so it is a folder. */

@@ -1,5 +1,4 @@
-import { BlobError, putCopy } from '../blob-store.js';
-import type { BlobStore, FoundChunk, Chunk } from '../blob-store.js';
+import { BlobError, putCopy, type BlobStore, type FoundChunk, type Chunk } from '../blob-store.js';
 
 /** Two places for files: the disks of the nodes, and a bucket that all nodes can reach. */
 export type Places = {

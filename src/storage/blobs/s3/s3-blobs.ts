@@ -1,12 +1,17 @@
 import { setMaxListeners } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { retry } from '../../../platform/retry/retry.js';
-import { BlobError, blockBytes, chunkName } from '../blob-store.js';
-import type { BlobStore, FoundChunk, Chunk } from '../blob-store.js';
+import {
+  BlobError,
+  blockBytes,
+  chunkName,
+  type BlobStore,
+  type FoundChunk,
+  type Chunk,
+} from '../blob-store.js';
 import { S3Client } from './s3-client.js';
 import { asBlobError, isAbsent } from './s3-error.js';
-import { S3Objects } from './s3-objects.js';
-import type { Listing } from './s3-objects.js';
+import { S3Objects, type Listing } from './s3-objects.js';
 import { S3Retries } from './s3-retries.js';
 import type { S3Settings } from './s3-settings.js';
 import type { Spool } from './s3-spool.js';

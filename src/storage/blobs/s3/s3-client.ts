@@ -4,8 +4,7 @@ import { AwsV4Signer } from 'aws4fetch';
 import { proxyAgent } from '../../../platform/proxy/proxy-agent.js';
 import { S3Credentials } from './s3-credentials.js';
 import { ForeignResponse, S3Error } from './s3-error.js';
-import { sendHttp, textOf } from './s3-http.js';
-import type { HttpLimits } from './s3-http.js';
+import { sendHttp, textOf, type HttpLimits } from './s3-http.js';
 import type { S3Keys, S3Settings } from './s3-settings.js';
 import { element, isDocument } from './s3-xml.js';
 

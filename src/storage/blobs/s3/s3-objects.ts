@@ -1,6 +1,5 @@
 import type { IncomingMessage } from 'node:http';
-import { BlobError, blockBytes, inBlocks, isBlock } from '../blob-store.js';
-import type { FoundChunk, Chunk } from '../blob-store.js';
+import { BlobError, blockBytes, inBlocks, isBlock, type FoundChunk, type Chunk } from '../blob-store.js';
 import type { S3Body, S3Client } from './s3-client.js';
 import { ForeignResponse, S3Error, isAbsent } from './s3-error.js';
 import { textOf } from './s3-http.js';

@@ -1,6 +1,5 @@
 import type { BlobStore, FoundChunk, Chunk } from '../blob-store.js';
-import { copyChunk, listBoth, readInTurn, removeFromBoth } from './places.js';
-import type { Places } from './places.js';
+import { copyChunk, listBoth, readInTurn, removeFromBoth, type Places } from './places.js';
 
 /**
  * Keeps files in the bucket. What the nodes still have on their disks, from before there was a bucket, is read there, and

@@ -1,8 +1,7 @@
 import { Readable } from 'node:stream';
 import { proxyAgent } from '../../../platform/proxy/proxy-agent.js';
 import { CredentialsError, messageOf } from './s3-error.js';
-import { sendHttp, textOf } from './s3-http.js';
-import type { HttpLimits } from './s3-http.js';
+import { sendHttp, textOf, type HttpLimits } from './s3-http.js';
 import type { S3Keys, WebIdentity } from './s3-settings.js';
 import { element, isDocument } from './s3-xml.js';
 

@@ -1,8 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Check, Commit, CommitResult, Store } from '../store.js';
-import { anyWrite, apply, bytes, keyNames, list, put, range, text, write } from './fixture.js';
-import type { Model } from './fixture.js';
+import { anyWrite, apply, bytes, keyNames, list, put, range, text, write, type Model } from './fixture.js';
 
 /** Tests for concurrent commits. `store` returns an open store that nobody else uses. */
 export function concurrencyContract(store: () => Store): void {

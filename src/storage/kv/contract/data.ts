@@ -2,8 +2,19 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { limits } from '../limits.js';
 import type { Check, Store, Write } from '../store.js';
-import { anyWrite, apply, bytes, keyNames, list, put, range, remove, text, write } from './fixture.js';
-import type { Model } from './fixture.js';
+import {
+  anyWrite,
+  apply,
+  bytes,
+  keyNames,
+  list,
+  put,
+  range,
+  remove,
+  text,
+  write,
+  type Model,
+} from './fixture.js';
 
 /** Tests for reads, checks, writes and limits. `store` returns an open store that nobody else uses. */
 export function dataContract(store: () => Store): void {

@@ -1,7 +1,17 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { Store } from '../store.js';
-import { bytes, list, put, range, remove, take, text, write } from './fixture.js';
-import type { Adapter, StoreLocation } from './fixture.js';
+import {
+  bytes,
+  list,
+  put,
+  range,
+  remove,
+  take,
+  text,
+  write,
+  type Adapter,
+  type StoreLocation,
+} from './fixture.js';
 
 const operations: Record<string, (store: Store) => Promise<unknown>> = {
   read: (store) => store.read([range('a', 'b')]),

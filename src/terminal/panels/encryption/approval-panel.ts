@@ -1,7 +1,6 @@
 import type { CompareEmoji } from '../../../client/encryption/approval.js';
 import type { Look } from '../../render/row.js';
-import { ChoicePanel } from '../../widgets/choice-panel.js';
-import type { Choice } from '../../widgets/choice-panel.js';
+import { ChoicePanel, type Choice } from '../../widgets/choice-panel.js';
 import { sentence } from '../../widgets/form.js';
 import type { PanelOpener } from '../../widgets/panel.js';
 

@@ -3,8 +3,7 @@ import { encryptionOf } from '../../../client-node/node-encryption.js';
 import type { ChatSession } from '../../../client/chat-session.js';
 import { printable } from '../../../client/display-text/printable.js';
 import type { EncryptedMember, Encryption } from '../../../client/encryption/encryption.js';
-import { ChoicePanel } from '../../widgets/choice-panel.js';
-import type { Choice } from '../../widgets/choice-panel.js';
+import { ChoicePanel, type Choice } from '../../widgets/choice-panel.js';
 import type { PanelOpener } from '../../widgets/panel.js';
 
 /** The panels about who can read an encrypted conversation. */

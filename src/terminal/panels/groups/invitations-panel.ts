@@ -3,16 +3,14 @@ import { serverClock } from '../../../client/transport/server-clock.js';
 import type { Invitation } from '../../../client/types.js';
 import { day } from '../../../platform/time/durations.js';
 import type { Key } from '../../input/key-parser.js';
-import { shortcut } from '../../input/shortcut.js';
-import type { Hint } from '../../input/shortcut.js';
+import { shortcut, type Hint } from '../../input/shortcut.js';
 import { dateAndTime } from '../../render/dates.js';
 import { row } from '../../render/row.js';
 import { cut, wrap } from '../../render/text.js';
 import { ChoicePanel } from '../../widgets/choice-panel.js';
 import { LoadedList } from '../../widgets/loaded-list.js';
 import type { Panel, PanelOpener, View } from '../../widgets/panel.js';
-import { askHistory } from './group-panel.js';
-import type { GroupPanelDependencies } from './group-panel.js';
+import { askHistory, type GroupPanelDependencies } from './group-panel.js';
 
 /** Servers allow 30 days by their own clocks, which may differ from this one. */
 const month = 30 * day - 3_600_000;

@@ -1,7 +1,6 @@
 import { roleTexts } from '../../../client/display-text/people-text.js';
 import { printable } from '../../../client/display-text/printable.js';
-import { memberActions } from '../../../client/rules/member-actions.js';
-import type { MemberAction } from '../../../client/rules/member-actions.js';
+import { memberActions, type MemberAction } from '../../../client/rules/member-actions.js';
 import type { Member } from '../../../client/types.js';
 import { ChoicePanel } from '../../widgets/choice-panel.js';
 import type { PanelHost } from '../../widgets/panel.js';

@@ -1,11 +1,9 @@
 import { buttonText, questionText } from '../../../client/display-text/button-text.js';
 import { systemRandom } from '../../../client/async/random.js';
 import { printable } from '../../../client/display-text/printable.js';
-import { InteractionClient } from '../../../client/rpc/interaction-client.js';
-import type { Button, PressRequest } from '../../../client/rpc/interaction-client.js';
+import { InteractionClient, type Button, type PressRequest } from '../../../client/rpc/interaction-client.js';
 import type { ChatSession } from '../../../client/chat-session.js';
-import { ChoicePanel } from '../../widgets/choice-panel.js';
-import type { Choice } from '../../widgets/choice-panel.js';
+import { ChoicePanel, type Choice } from '../../widgets/choice-panel.js';
 import { sentence } from '../../widgets/form.js';
 import type { PanelOpener } from '../../widgets/panel.js';
 

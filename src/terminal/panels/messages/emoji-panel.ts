@@ -1,6 +1,5 @@
 import type { ChatClient } from '../../../client/chat-client.js';
-import { findEmoji, namedEmoji } from '../../../client/input/emoji-search.js';
-import type { NamedEmoji } from '../../../client/input/emoji-search.js';
+import { findEmoji, namedEmoji, type NamedEmoji } from '../../../client/input/emoji-search.js';
 import { textOfPattern } from '../../../client/input/wildcard.js';
 import { EmojiClient, shortcodeOf } from '../../../client/rpc/emoji-client.js';
 import type { PanelHost } from '../../widgets/panel.js';

@@ -5,15 +5,13 @@ import { printableExcerpt } from '../../../client/display-text/printable-excerpt
 import { printable } from '../../../client/display-text/printable.js';
 import { urgencyNote } from '../../../client/display-text/urgency-note.js';
 import { clausesOf, parseSearch } from '../../../client/input/search-query.js';
-import { peopleInMessage } from '../../../client/people.js';
-import type { People } from '../../../client/people.js';
+import { peopleInMessage, type People } from '../../../client/people.js';
 import { isFoundIn } from '../../../client/rules/name-match.js';
 import type { SearchHit } from '../../../client/types.js';
 import type { ConversationTitles } from '../../conversation/conversation-titles.js';
 import { searchMessages } from '../../conversation/search-messages.js';
 import { dateAndTime } from '../../render/dates.js';
-import { cutRow } from '../../render/row.js';
-import type { Row } from '../../render/row.js';
+import { cutRow, type Row } from '../../render/row.js';
 import { columnsOf } from '../../render/text.js';
 import type { PanelHost } from '../../widgets/panel.js';
 import { SearchPanel } from '../../widgets/search-panel.js';

@@ -1,13 +1,11 @@
 import { checkText } from '../../../client/rules/text-validation.js';
-import { pollLimits } from '../../../model/content/content.js';
-import type { PollInput } from '../../../model/content/content.js';
+import { pollLimits, type PollInput } from '../../../model/content/content.js';
 import { fallbackText } from '../../../model/content/fallback.js';
 import { row } from '../../render/row.js';
 import { wrap } from '../../render/text.js';
 import { FormPanel } from '../../widgets/form-panel.js';
 import { FieldError } from '../../widgets/form.js';
-import { around } from '../../widgets/panel.js';
-import type { PanelHost, View } from '../../widgets/panel.js';
+import { around, type PanelHost, type View } from '../../widgets/panel.js';
 
 const firstOption = 2;
 const help = 'To finish, press Enter on an empty option.';

@@ -1,8 +1,7 @@
 import type { ChatClient } from '../../../client/chat-client.js';
 import type { Message } from '../../../client/types.js';
 import type { Key } from '../../input/key-parser.js';
-import { ChoicePanel } from '../../widgets/choice-panel.js';
-import type { Choice } from '../../widgets/choice-panel.js';
+import { ChoicePanel, type Choice } from '../../widgets/choice-panel.js';
 import type { PanelOpener } from '../../widgets/panel.js';
 import { EmojiPanel, usualEmoji } from './emoji-panel.js';
 

@@ -1,6 +1,5 @@
 import type { ChatSession } from '../../../client/chat-session.js';
-import { ReminderClient } from '../../../client/rpc/reminder-client.js';
-import type { ReminderTarget } from '../../../client/rpc/reminder-client.js';
+import { ReminderClient, type ReminderTarget } from '../../../client/rpc/reminder-client.js';
 import { dateAndTime } from '../../render/dates.js';
 import { FormPanel } from '../../widgets/form-panel.js';
 import type { PanelOpener } from '../../widgets/panel.js';

@@ -1,7 +1,6 @@
 import { reminderText } from '../../../client/display-text/reminder-text.js';
 import { textOfPattern } from '../../../client/input/wildcard.js';
-import { ReminderClient, reminderTag } from '../../../client/rpc/reminder-client.js';
-import type { Reminder } from '../../../client/rpc/reminder-client.js';
+import { ReminderClient, reminderTag, type Reminder } from '../../../client/rpc/reminder-client.js';
 import { isFoundIn } from '../../../client/rules/name-match.js';
 import type { Message } from '../../../client/types.js';
 import { dateAndTime } from '../../render/dates.js';
@@ -9,8 +8,7 @@ import { cut } from '../../render/text.js';
 import { ChoicePanel } from '../../widgets/choice-panel.js';
 import type { PanelOpener } from '../../widgets/panel.js';
 import { SearchPanel } from '../../widgets/search-panel.js';
-import { reminderForm } from './reminder-form.js';
-import type { ReminderFormDependencies } from './reminder-form.js';
+import { reminderForm, type ReminderFormDependencies } from './reminder-form.js';
 
 /** Lists the person's reminders, and leads to their messages. */
 export class RemindersPanel extends SearchPanel<Reminder> {

@@ -3,8 +3,7 @@ import { messageStateNote } from '../../../client/display-text/message-state-tex
 import { printable } from '../../../client/display-text/printable.js';
 import { urgencyNote } from '../../../client/display-text/urgency-note.js';
 import { textOfPattern } from '../../../client/input/wildcard.js';
-import type { People } from '../../../client/people.js';
-import { peopleInMessage } from '../../../client/people.js';
+import { peopleInMessage, type People } from '../../../client/people.js';
 import { allPages } from '../../../client/rpc/all-pages.js';
 import { PersonalClient } from '../../../client/rpc/personal-client.js';
 import { isFoundIn } from '../../../client/rules/name-match.js';

@@ -4,8 +4,11 @@ import type { ChatModel } from '../../../client/chat-model.js';
 import type { ChatSession } from '../../../client/chat-session.js';
 import { ClientError } from '../../../client/client-error.js';
 import { printable } from '../../../client/display-text/printable.js';
-import { ScheduledClient } from '../../../client/rpc/scheduled-client.js';
-import type { ScheduleRequest, ScheduledMessage } from '../../../client/rpc/scheduled-client.js';
+import {
+  ScheduledClient,
+  type ScheduleRequest,
+  type ScheduledMessage,
+} from '../../../client/rpc/scheduled-client.js';
 import { ConversationTitles } from '../../conversation/conversation-titles.js';
 import { askBeforeMentioningAll } from '../../conversation/mention-all-question.js';
 import type { OpenConversation } from '../../conversation/open-conversation.js';

@@ -7,11 +7,9 @@ import type { OpenConversation } from '../../conversation/open-conversation.js';
 import type { Navigation } from '../../navigation/navigation.js';
 import { titleOf } from '../../render/conversation-title.js';
 import type { Look } from '../../render/row.js';
-import { ChoicePanel } from '../../widgets/choice-panel.js';
-import type { Choice } from '../../widgets/choice-panel.js';
+import { ChoicePanel, type Choice } from '../../widgets/choice-panel.js';
 import { FormPanel } from '../../widgets/form-panel.js';
-import { ThreadsPanel } from './threads-panel.js';
-import type { ThreadsPanelDependencies } from './threads-panel.js';
+import { ThreadsPanel, type ThreadsPanelDependencies } from './threads-panel.js';
 
 export type ThreadPanelsDependencies = {
   readonly session: ChatSession;

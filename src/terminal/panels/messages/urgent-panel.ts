@@ -9,8 +9,7 @@ import type {
 import type { Message } from '../../../client/types.js';
 import { clockTime } from '../../render/dates.js';
 import { cut } from '../../render/text.js';
-import { ChoicePanel } from '../../widgets/choice-panel.js';
-import type { Choice } from '../../widgets/choice-panel.js';
+import { ChoicePanel, type Choice } from '../../widgets/choice-panel.js';
 import { sentence } from '../../widgets/form.js';
 import type { PanelOpener } from '../../widgets/panel.js';
 

@@ -1,8 +1,7 @@
 import type { ChatClient } from '../../../client/chat-client.js';
 import type { ChatModel } from '../../../client/chat-model.js';
 import { DrillNotifier } from '../../../client/notifications/drill-notifier.js';
-import { DrillClient } from '../../../client/rpc/drill-client.js';
-import type { PendingDrill } from '../../../client/rpc/drill-client.js';
+import { DrillClient, type PendingDrill } from '../../../client/rpc/drill-client.js';
 import type { Look } from '../../render/row.js';
 
 type Alarm = {

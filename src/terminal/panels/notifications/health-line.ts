@@ -2,8 +2,7 @@ import type { ChatClient } from '../../../client/chat-client.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { AdminClient } from '../../../client/rpc/admin-client.js';
 import { announcedConditions } from '../../../client/rules/conditions.js';
-import { LiveList } from '../../../client/state/live-list.js';
-import type { ListModel } from '../../../client/state/live-list.js';
+import { LiveList, type ListModel } from '../../../client/state/live-list.js';
 import type { ClusterCondition } from '../../../client/types.js';
 import type { Row } from '../../render/row.js';
 

@@ -1,8 +1,7 @@
 import type { ChatClient } from '../../../client/chat-client.js';
 import type { ChatModel } from '../../../client/chat-model.js';
 import { noticeText } from '../../../client/display-text/notice-text.js';
-import { NoticeClient } from '../../../client/rpc/notice-client.js';
-import type { Notice } from '../../../client/rpc/notice-client.js';
+import { NoticeClient, type Notice } from '../../../client/rpc/notice-client.js';
 import { LiveList } from '../../../client/state/live-list.js';
 import type { Message } from '../../../client/types.js';
 import type { Row } from '../../render/row.js';

@@ -1,7 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import type { WebSocket } from 'ws';
-import { isOutage } from '../../../features/integrations/bots/event-queue/event-losses.js';
-import type { EventLoss } from '../../../features/integrations/bots/event-queue/event-losses.js';
+import { isOutage, type EventLoss } from '../../../features/integrations/bots/event-queue/event-losses.js';
 import type { EventQueue } from '../../../features/integrations/bots/event-queue/event-queue.js';
 import { lruCache } from '../../../chat/concurrency/lru-cache.js';
 import type { Caller } from '../../../chat/context/types.js';
@@ -16,8 +15,7 @@ import { textSize } from '../../../rpc/request-size.js';
 import type { MemoryHold } from '../../../rpc/limits/request-memory.js';
 import { maxRequestBytes } from '../../../rpc/parse-request.js';
 import { Refusal } from '../../../rpc/refusal.js';
-import { RequestContext } from '../../../rpc/request-context.js';
-import type { ServerContext } from '../../../rpc/request-context.js';
+import { RequestContext, type ServerContext } from '../../../rpc/request-context.js';
 import type { RequestLog } from '../../../rpc/request-log.js';
 import { parseJson } from '../arguments.js';
 import { errorName } from '../error-names.js';

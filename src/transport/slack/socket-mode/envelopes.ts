@@ -5,10 +5,8 @@ import type { Caller, Conversation, Message } from '../../../chat/context/types.
 import { commandIn } from '../../../features/integrations/bots/interactions/slash-commands.js';
 import type { Chat } from '../../../features/create-chat.js';
 import type { ButtonPress } from '../../../model/content/interactions.js';
-import { loadNameOfEmoji } from '../../../model/slack/emoji-names.js';
-import type { NameOfEmoji } from '../../../model/slack/emoji-names.js';
-import { actionName, legacyRowOf } from '../button-ids.js';
-import type { LegacyRow } from '../button-ids.js';
+import { loadNameOfEmoji, type NameOfEmoji } from '../../../model/slack/emoji-names.js';
+import { actionName, legacyRowOf, type LegacyRow } from '../button-ids.js';
 import { appId, channelId, slackId, team, teamId, tsOf } from '../ids.js';
 import { channelName } from '../lookup.js';
 import { buttonJson, messageJson, toSlackText } from '../message-json.js';

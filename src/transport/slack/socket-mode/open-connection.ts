@@ -2,8 +2,7 @@ import type { IncomingMessage } from 'node:http';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { upgradeToWebSocket } from '../../exchange/metered-websocket.js';
 import type { SlackCall } from '../method.js';
-import { Connection } from './connection.js';
-import type { ConnectionContext } from './connection.js';
+import { Connection, type ConnectionContext } from './connection.js';
 import { socketPath } from './paths.js';
 
 const statuses: Partial<Record<string, string>> = {

@@ -9,8 +9,7 @@ import { argumentsOf, isSet } from '../arguments.js';
 import { legacyRowOf } from '../button-ids.js';
 import { countPost, deleteMessage, postEphemeral, postMessage, updateMessage } from '../chat-methods.js';
 import { channelId, slackId, tsOf } from '../ids.js';
-import { SlackError } from '../method.js';
-import type { SlackCall } from '../method.js';
+import { SlackError, type SlackCall } from '../method.js';
 import { parsePost } from '../parse-post.js';
 
 /** Permits answers to one command or press. The "original" of a command is the answer in its confirmation. */

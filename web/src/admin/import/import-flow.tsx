@@ -1,8 +1,6 @@
-import { useState, useSyncExternalStore } from 'react';
-import type { ReactNode } from 'react';
+import { useState, useSyncExternalStore, type ReactNode } from 'react';
 import { fileSize } from '../../../../src/client/files/file-name.js';
-import { noImportChoices } from '../../../../src/client/rules/import-job.js';
-import type { ImportJob } from '../../../../src/client/rules/import-job.js';
+import { noImportChoices, type ImportJob } from '../../../../src/client/rules/import-job.js';
 import { t } from '../../i18n/translate.js';
 import { useSession } from '../../session/session-context.js';
 import { Button } from '../../ui/controls/button.js';

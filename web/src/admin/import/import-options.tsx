@@ -4,8 +4,7 @@ import { t } from '../../i18n/translate.js';
 import { TextField } from '../../ui/controls/text-field.js';
 import { forNames } from '../../ui/input/typing.js';
 import check from '../../ui/styles/check.module.css';
-import { isName } from './choices.js';
-import type { ChoicesProps } from './choices.js';
+import { isName, type ChoicesProps } from './choices.js';
 import styles from './import.module.css';
 import { Disclosure } from './long-lists.js';
 

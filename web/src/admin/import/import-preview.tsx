@@ -1,6 +1,10 @@
 import { useEffect, useEffectEvent, useState } from 'react';
-import { noImportChoices } from '../../../../src/client/rules/import-job.js';
-import type { ImportChoices, ImportJob, ImportJobReport } from '../../../../src/client/rules/import-job.js';
+import {
+  noImportChoices,
+  type ImportChoices,
+  type ImportJob,
+  type ImportJobReport,
+} from '../../../../src/client/rules/import-job.js';
 import { t } from '../../i18n/translate.js';
 import { Button } from '../../ui/controls/button.js';
 import { Notice } from '../../ui/feedback/notice.js';

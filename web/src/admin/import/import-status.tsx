@@ -1,5 +1,4 @@
-import { useId } from 'react';
-import type { ReactNode } from 'react';
+import { useId, type ReactNode } from 'react';
 import type { ImportJob } from '../../../../src/client/rules/import-job.js';
 import { t } from '../../i18n/translate.js';
 import { Notice } from '../../ui/feedback/notice.js';

@@ -7,8 +7,7 @@ import { Button } from '../../ui/controls/button.js';
 import { SelectField } from '../../ui/controls/select-field.js';
 import { Section } from '../../ui/layout/section.js';
 import form from '../../ui/styles/form.module.css';
-import { isName, needsChoice, personText, withPeople } from './choices.js';
-import type { ChoicesProps } from './choices.js';
+import { isName, needsChoice, personText, withPeople, type ChoicesProps } from './choices.js';
 import styles from './import.module.css';
 import { Disclosure, LongList } from './long-lists.js';
 

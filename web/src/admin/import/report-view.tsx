@@ -7,8 +7,7 @@ import type {
   PersonRemark,
 } from '../../../../src/client/rules/import-job.js';
 import { numberText } from '../../i18n/language.js';
-import { t } from '../../i18n/translate.js';
-import type { KeysUnder } from '../../i18n/translate.js';
+import { t, type KeysUnder } from '../../i18n/translate.js';
 import { Notice } from '../../ui/feedback/notice.js';
 import { Section } from '../../ui/layout/section.js';
 import { personText } from './choices.js';

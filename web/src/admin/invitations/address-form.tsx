@@ -1,14 +1,12 @@
 import { useRef, useState } from 'react';
-import { invitationLimits } from '../../../../src/client/mail/invitation-client.js';
-import type { SkippedEntry } from '../../../../src/client/mail/invitation-client.js';
+import { invitationLimits, type SkippedEntry } from '../../../../src/client/mail/invitation-client.js';
 import { t } from '../../i18n/translate.js';
 import { Button } from '../../ui/controls/button.js';
 import { TextArea } from '../../ui/controls/text-area.js';
 import { Notice } from '../../ui/feedback/notice.js';
 import { useAction } from '../../ui/feedback/use-action.js';
 import styles from './invitations.module.css';
-import { InvitationReview, Lines, defaultChoices, skippedLine } from './invitation-review.js';
-import type { Reviewed } from './invitation-review.js';
+import { InvitationReview, Lines, defaultChoices, skippedLine, type Reviewed } from './invitation-review.js';
 import { useInvitations } from './use-invitations.js';
 
 type AddressFormProps = {

@@ -1,10 +1,10 @@
 import { useEffect, useRef, useState } from 'react';
 import languages from '../../../../locales/languages.json' with { type: 'json' };
-import { isInvited } from '../../../../src/client/mail/invitation-client.js';
-import type {
-  IgnoredColumn,
-  InviteResult,
-  SkippedEntry,
+import {
+  isInvited,
+  type IgnoredColumn,
+  type InviteResult,
+  type SkippedEntry,
 } from '../../../../src/client/mail/invitation-client.js';
 import { language } from '../../i18n/language.js';
 import { t } from '../../i18n/translate.js';
@@ -12,11 +12,9 @@ import { Button } from '../../ui/controls/button.js';
 import { RadioGroup } from '../../ui/controls/radio-group.js';
 import { Notice } from '../../ui/feedback/notice.js';
 import { useAction } from '../../ui/feedback/use-action.js';
-import { GroupChoice } from '../group-choice.js';
-import type { ChosenGroup } from '../group-choice.js';
+import { GroupChoice, type ChosenGroup } from '../group-choice.js';
 import styles from './invitations.module.css';
-import { StatusQuestions } from './status-questions.js';
-import type { StatusChoice } from './status-questions.js';
+import { StatusQuestions, type StatusChoice } from './status-questions.js';
 import { useInvitations } from './use-invitations.js';
 
 export type Reviewed = {

@@ -1,6 +1,11 @@
 import { useState } from 'react';
-import { inviteeStates, isInvited } from '../../../../src/client/mail/invitation-client.js';
-import type { Invitee, InviteePage, InviteeState } from '../../../../src/client/mail/invitation-client.js';
+import {
+  inviteeStates,
+  isInvited,
+  type Invitee,
+  type InviteePage,
+  type InviteeState,
+} from '../../../../src/client/mail/invitation-client.js';
 import { language, numberText } from '../../i18n/language.js';
 import { t } from '../../i18n/translate.js';
 import { useStanding } from '../../session/service-role.js';
@@ -14,8 +19,7 @@ import { CheckIcon, MoreIcon, SearchIcon } from '../../ui/icons/icons.js';
 import { forNames } from '../../ui/input/typing.js';
 import { FormDialog } from '../../ui/layout/form-dialog.js';
 import { EmptyState } from '../../ui/layout/empty-state.js';
-import { StatusRow, StatusRows } from '../../ui/layout/status-row.js';
-import type { StatusTone } from '../../ui/layout/status-row.js';
+import { StatusRow, StatusRows, type StatusTone } from '../../ui/layout/status-row.js';
 import { MenuButton } from '../../ui/menus/menu-button.js';
 import { dateAndTime } from '../../ui/time/long-times.js';
 import { useConfirmation } from '../../ui/layout/use-confirmation.js';

@@ -1,7 +1,10 @@
 import { useEffect, useMemo, useState } from 'react';
 import { ClientError } from '../../../../src/client/client-error.js';
-import { InvitationClient } from '../../../../src/client/mail/invitation-client.js';
-import type { InviteePage, InviteeQuery } from '../../../../src/client/mail/invitation-client.js';
+import {
+  InvitationClient,
+  type InviteePage,
+  type InviteeQuery,
+} from '../../../../src/client/mail/invitation-client.js';
 import { onReturn } from '../../browser/on-return.js';
 import { useSession } from '../../session/session-context.js';
 import { readingProblem } from '../../ui/feedback/error-text.js';

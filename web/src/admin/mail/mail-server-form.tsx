@@ -1,11 +1,12 @@
-import { useState } from 'react';
-import type { SubmitEvent } from 'react';
+import { useState, type SubmitEvent } from 'react';
 import { ClientError } from '../../../../src/client/client-error.js';
-import { isLoopbackHost, loginOf, usualMailPorts } from '../../../../src/client/mail/mail-server-client.js';
-import type {
-  MailEncryption,
-  MailServer,
-  OAuth2Secrets,
+import {
+  isLoopbackHost,
+  loginOf,
+  usualMailPorts,
+  type MailEncryption,
+  type MailServer,
+  type OAuth2Secrets,
 } from '../../../../src/client/mail/mail-server-client.js';
 import { t } from '../../i18n/translate.js';
 import { Button } from '../../ui/controls/button.js';

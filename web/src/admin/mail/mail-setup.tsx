@@ -1,6 +1,9 @@
 import { useEffect, useMemo, useState } from 'react';
-import { MailServerClient } from '../../../../src/client/mail/mail-server-client.js';
-import type { MailServer, MailServerState } from '../../../../src/client/mail/mail-server-client.js';
+import {
+  MailServerClient,
+  type MailServer,
+  type MailServerState,
+} from '../../../../src/client/mail/mail-server-client.js';
 import { t } from '../../i18n/translate.js';
 import { useStanding } from '../../session/service-role.js';
 import { useSession } from '../../session/session-context.js';

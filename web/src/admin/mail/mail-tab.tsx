@@ -1,6 +1,8 @@
 import { useEffect, useMemo, useState } from 'react';
-import { PasswordResetClient } from '../../../../src/client/mail/password-reset-client.js';
-import type { PasswordResetState } from '../../../../src/client/mail/password-reset-client.js';
+import {
+  PasswordResetClient,
+  type PasswordResetState,
+} from '../../../../src/client/mail/password-reset-client.js';
 import { t } from '../../i18n/translate.js';
 import { useSession } from '../../session/session-context.js';
 import { Notice } from '../../ui/feedback/notice.js';

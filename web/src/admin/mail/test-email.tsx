@@ -1,5 +1,4 @@
-import { useState } from 'react';
-import type { SubmitEvent } from 'react';
+import { useState, type SubmitEvent } from 'react';
 import { mailProblems } from '../../../../src/client/mail/mail-server-client.js';
 import { t } from '../../i18n/translate.js';
 import { Button } from '../../ui/controls/button.js';

@@ -1,16 +1,15 @@
 import { useId } from 'react';
 import { manualUrl } from '../../../../src/client/display-text/manual-links.js';
-import { stepManuals } from '../../../../src/client/display-text/overview-checks.js';
-import type {
-  CheckState,
-  OverviewCheck,
-  OverviewStep,
+import {
+  stepManuals,
+  type CheckState,
+  type OverviewCheck,
+  type OverviewStep,
 } from '../../../../src/client/display-text/overview-checks.js';
 import type { UnreachablePeople } from '../../../../src/client/rpc/overview-client.js';
 import { ConditionList } from '../../cluster/condition-list.js';
 import { t } from '../../i18n/translate.js';
-import { formatRoute, go } from '../../navigation/route.js';
-import type { Route } from '../../navigation/route.js';
+import { formatRoute, go, type Route } from '../../navigation/route.js';
 import { manualOrigin } from '../../session/service-addresses.js';
 import { useSession } from '../../session/session-context.js';
 import { Notice } from '../../ui/feedback/notice.js';

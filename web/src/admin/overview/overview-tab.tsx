@@ -1,13 +1,14 @@
-import { overviewChecks, verdictOf } from '../../../../src/client/display-text/overview-checks.js';
-import type { CheckState } from '../../../../src/client/display-text/overview-checks.js';
-import { OverviewClient } from '../../../../src/client/rpc/overview-client.js';
-import type { Overview } from '../../../../src/client/rpc/overview-client.js';
+import {
+  overviewChecks,
+  verdictOf,
+  type CheckState,
+} from '../../../../src/client/display-text/overview-checks.js';
+import { OverviewClient, type Overview } from '../../../../src/client/rpc/overview-client.js';
 import { isOutage } from '../../../../src/client/rules/conditions.js';
 import { useHealth } from '../../connection/use-health.js';
 import { t } from '../../i18n/translate.js';
 import { useSession } from '../../session/session-context.js';
-import { useLiveList } from '../../session/use-live-list.js';
-import type { ListSource } from '../../session/use-live-list.js';
+import { useLiveList, type ListSource } from '../../session/use-live-list.js';
 import { usePolling } from '../../session/use-polling.js';
 import { readingProblem } from '../../ui/feedback/error-text.js';
 import { PaneLoading } from '../../ui/layout/pane-loading.js';

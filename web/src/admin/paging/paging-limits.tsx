@@ -1,7 +1,9 @@
-import { useState } from 'react';
-import type { SubmitEvent } from 'react';
-import { maxPagingLimits } from '../../../../src/client/rpc/contact-client.js';
-import type { PagingSettings, PagingUpdate } from '../../../../src/client/rpc/contact-client.js';
+import { useState, type SubmitEvent } from 'react';
+import {
+  maxPagingLimits,
+  type PagingSettings,
+  type PagingUpdate,
+} from '../../../../src/client/rpc/contact-client.js';
 import { t } from '../../i18n/translate.js';
 import { Button } from '../../ui/controls/button.js';
 import field from '../../ui/controls/text-field.module.css';

@@ -1,16 +1,18 @@
-import { ContactClient } from '../../../../src/client/rpc/contact-client.js';
-import type { PagingStatus, PagingUpdate } from '../../../../src/client/rpc/contact-client.js';
+import {
+  ContactClient,
+  type PagingStatus,
+  type PagingUpdate,
+} from '../../../../src/client/rpc/contact-client.js';
 import {
   PagingProviderClient,
   providerNames,
+  type ProviderSetup,
 } from '../../../../src/client/integrations/paging-provider-client.js';
-import type { ProviderSetup } from '../../../../src/client/integrations/paging-provider-client.js';
 import { t } from '../../i18n/translate.js';
 import { formatRoute } from '../../navigation/route.js';
 import { useStanding } from '../../session/service-role.js';
 import { useSession } from '../../session/session-context.js';
-import { useLiveList } from '../../session/use-live-list.js';
-import type { ListSource } from '../../session/use-live-list.js';
+import { useLiveList, type ListSource } from '../../session/use-live-list.js';
 import { usePolling } from '../../session/use-polling.js';
 import { Notice } from '../../ui/feedback/notice.js';
 import { useAction } from '../../ui/feedback/use-action.js';

@@ -1,5 +1,4 @@
-import { useCallback, useState } from 'react';
-import type { SubmitEvent } from 'react';
+import { useCallback, useState, type SubmitEvent } from 'react';
 import { ClientError } from '../../../../src/client/client-error.js';
 import {
   PagingProviderClient,
@@ -8,11 +7,9 @@ import {
   providerLoginOf,
   trimProviderUrl,
   usualProviderUrls,
-} from '../../../../src/client/integrations/paging-provider-client.js';
-import type {
-  ProviderName,
-  ProviderSettings,
-  ProviderSetup,
+  type ProviderName,
+  type ProviderSettings,
+  type ProviderSetup,
 } from '../../../../src/client/integrations/paging-provider-client.js';
 import { ManualLink } from '../../contact-methods/manual-link.js';
 import { MoreOptions } from '../../groups/more-options.js';

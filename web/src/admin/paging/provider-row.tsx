@@ -7,10 +7,8 @@ import type {
 import {
   PagingProviderClient,
   providerKinds,
-} from '../../../../src/client/integrations/paging-provider-client.js';
-import type {
-  ProviderName,
-  ProviderSetup,
+  type ProviderName,
+  type ProviderSetup,
 } from '../../../../src/client/integrations/paging-provider-client.js';
 import { ManualLink } from '../../contact-methods/manual-link.js';
 import { t } from '../../i18n/translate.js';

@@ -1,6 +1,5 @@
 import { useEffect, useState } from 'react';
-import { ScimClient } from '../../../../src/client/rpc/scim-client.js';
-import type { ScimOverview } from '../../../../src/client/rpc/scim-client.js';
+import { ScimClient, type ScimOverview } from '../../../../src/client/rpc/scim-client.js';
 import { t } from '../../i18n/translate.js';
 import { useServiceRole } from '../../session/service-role.js';
 import { useSession } from '../../session/session-context.js';

@@ -5,8 +5,8 @@ import {
   isForbiddenBySystem,
   lendMicrophone,
   openDevice,
+  type DeviceKind,
 } from '../../ui/input/media-devices.js';
-import type { DeviceKind } from '../../ui/input/media-devices.js';
 import { t } from '../../i18n/translate.js';
 import type { Tracks } from './webrtc-connection.js';
 import type { Sending } from '../signaling/signal.js';

@@ -1,5 +1,4 @@
-import { useCallback } from 'react';
-import type { RefCallback } from 'react';
+import { useCallback, type RefCallback } from 'react';
 
 /** The `ref` of an audio or video element that plays this track. */
 export function useTrack(track: MediaStreamTrack | undefined): RefCallback<HTMLMediaElement> {

@@ -5,12 +5,9 @@ import { ringingTime } from '../../../../src/model/content/ringing.js';
 import type { CallView, Ending, Invite } from './call-view.js';
 import { Callers } from './callers.js';
 import { Invites } from './invites.js';
-import { PeerLink } from './peer-link.js';
-import type { PeerConnection } from './peer-link.js';
-import { Roster, keyOf, maxDevicesPerAccount } from './roster.js';
-import type { Device, Sender } from './roster.js';
-import { parseSignal } from './signal.js';
-import type { Sending, Signal } from './signal.js';
+import { PeerLink, type PeerConnection } from './peer-link.js';
+import { Roster, keyOf, maxDevicesPerAccount, type Device, type Sender } from './roster.js';
+import { parseSignal, type Sending, type Signal } from './signal.js';
 import type { Stay } from './stay.js';
 import type { SwitchboardDependencies } from './switchboard-dependencies.js';
 

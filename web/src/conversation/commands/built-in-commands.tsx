@@ -16,8 +16,7 @@ import { openStatusDialog } from '../../people/status/open-status-dialog.js';
 import { isolated } from '../../ui/text/bidi-isolate.js';
 import { comingTime } from '../../ui/time/long-times.js';
 import { emojiNamed } from '../emoji/emoji-codes.js';
-import { briefly } from './command-context.js';
-import type { CommandContext, CommandOutcome } from './command-context.js';
+import { briefly, type CommandContext, type CommandOutcome } from './command-context.js';
 import { remind } from './remind.js';
 
 type Run<Context> = (words: string, context: Context) => Promise<CommandOutcome>;

@@ -1,5 +1,4 @@
-import { useCallback, useState } from 'react';
-import type { RefObject } from 'react';
+import { useCallback, useState, type RefObject } from 'react';
 import { InteractionClient } from '../../../../src/client/rpc/interaction-client.js';
 import { isEncrypted } from '../../../../src/model/content/encryption.js';
 import { t } from '../../i18n/translate.js';

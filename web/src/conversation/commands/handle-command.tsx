@@ -9,10 +9,8 @@ import { t } from '../../i18n/translate.js';
 import { changeProblem, readingProblem } from '../../ui/feedback/error-text.js';
 import { isolated } from '../../ui/text/bidi-isolate.js';
 import { builtInCommands, builtInNames, isBuiltIn, isOffered } from './built-in-commands.js';
-import { briefly } from './command-context.js';
-import type { CommandContext, CommandOutcome } from './command-context.js';
-import { PostCommandDialog } from './post-command-dialog.js';
-import type { Doubt } from './post-command-dialog.js';
+import { briefly, type CommandContext, type CommandOutcome } from './command-context.js';
+import { PostCommandDialog, type Doubt } from './post-command-dialog.js';
 import { reactToLast } from './react-to-last.js';
 import type { SlashText, TypedCommand } from './typed-command.js';
 

@@ -7,8 +7,7 @@ import { announce } from '../../ui/feedback/announcer.js';
 import { isolated } from '../../ui/text/bidi-isolate.js';
 import { emojiNamed } from '../emoji/emoji-codes.js';
 import { chosenTone } from '../emoji/emoji-preferences.js';
-import { briefly } from './command-context.js';
-import type { CommandContext, CommandOutcome } from './command-context.js';
+import { briefly, type CommandContext, type CommandOutcome } from './command-context.js';
 
 /** Adds a reaction to the last message of the conversation or thread. `typed`: an emoji, or its name with colons. */
 export async function reactToLast(typed: string, context: CommandContext): Promise<CommandOutcome> {

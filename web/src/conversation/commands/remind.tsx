@@ -6,8 +6,7 @@ import { isolated } from '../../ui/text/bidi-isolate.js';
 import { RemindDialog } from '../reminders/remind-dialog.js';
 import { RemindersDialog } from '../reminders/reminders-dialog.js';
 import { timeText } from '../scheduled/time-text.js';
-import { briefly } from './command-context.js';
-import type { CommandContext, CommandOutcome } from './command-context.js';
+import { briefly, type CommandContext, type CommandOutcome } from './command-context.js';
 
 export async function remind(words: string, { open }: CommandContext): Promise<CommandOutcome> {
   if (words.toLowerCase() === 'list')

@@ -1,5 +1,4 @@
-import { casual } from 'chrono-node/en';
-import type { ParsedResult } from 'chrono-node/en';
+import { casual, type ParsedResult } from 'chrono-node/en';
 import { ambiguousCount } from '../../../../src/client/input/typed-duration.js';
 import { maxScheduleDelay } from '../../../../src/client/rpc/scheduled-client.js';
 import type { Time } from '../../../../src/client/types.js';

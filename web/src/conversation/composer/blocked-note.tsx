@@ -4,8 +4,7 @@ import { Button } from '../../ui/controls/button.js';
 import { useAction } from '../../ui/feedback/use-action.js';
 import { t } from '../../i18n/translate.js';
 import styles from './blocked-note.module.css';
-import { shownName } from '../../model/conversations/partner.js';
-import type { Partner } from '../../model/conversations/partner.js';
+import { shownName, type Partner } from '../../model/conversations/partner.js';
 
 /** Shown in place of the text field if the user blocks the other person. */
 export function BlockedNote({ partner }: { readonly partner: Partner }) {

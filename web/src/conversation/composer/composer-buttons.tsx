@@ -1,5 +1,4 @@
-import { memo, useRef } from 'react';
-import type { ComponentProps } from 'react';
+import { memo, useRef, type ComponentProps } from 'react';
 import { isEncrypted } from '../../../../src/model/content/encryption.js';
 import { FilesToSend } from '../../files/lazy.js';
 import type { ComposerFiles, FileSources } from '../../files/upload/composer-files.js';

@@ -1,5 +1,4 @@
-import { useLayoutEffect } from 'react';
-import type { RefObject } from 'react';
+import { useLayoutEffect, type RefObject } from 'react';
 import { activePane } from '../../ui/input/focus.js';
 
 /** Makes the field as high as its text. */

@@ -1,5 +1,4 @@
-import { useState } from 'react';
-import type { KeyboardEvent, RefObject, SyntheticEvent } from 'react';
+import { useState, type KeyboardEvent, type RefObject, type SyntheticEvent } from 'react';
 import type { UrgentMode } from '../../../../src/client/rpc/urgent-client.js';
 import { isEncrypted } from '../../../../src/model/content/encryption.js';
 import type { FileSources } from '../../files/upload/composer-files.js';

@@ -1,5 +1,4 @@
-import { useEffect, useState, useSyncExternalStore } from 'react';
-import type { RefObject } from 'react';
+import { useEffect, useState, useSyncExternalStore, type RefObject } from 'react';
 import { typedCommand } from '../../../../src/client/input/typed-name.js';
 import { CommandSuggestions } from '../commands/command-suggestions.js';
 import { EmojiSuggestions, useTypedCodes } from '../emoji/emoji-suggestions.js';

@@ -1,5 +1,4 @@
-import { memo, useEffect, useMemo, useState } from 'react';
-import type { RefObject } from 'react';
+import { memo, useEffect, useMemo, useState, type RefObject } from 'react';
 import { parseMarkup } from '../../../../src/client/markup/parse-markup.js';
 import { isEncrypted } from '../../../../src/model/content/encryption.js';
 import { showPreviews, useShowsPreviews } from '../link-previews/preview-setting.js';
@@ -15,8 +14,7 @@ import { LinkCard } from '../link-previews/link-card.js';
 import type { PreviewResponse } from '../link-previews/link-previews.js';
 import { previewsOf } from '../link-previews/message-link-preview.js';
 import { expectedContent } from '../../../../src/client/outbox/unsent-content.js';
-import { previewedLink } from '../link-previews/previewed-link.js';
-import type { PreviewedLink } from '../link-previews/previewed-link.js';
+import { previewedLink, type PreviewedLink } from '../link-previews/previewed-link.js';
 
 type DraftPreviewProps = {
   readonly field: RefObject<HTMLTextAreaElement | null>;

@@ -1,5 +1,4 @@
-import { Fragment, memo, useEffect, useState } from 'react';
-import type { ComponentType, RefObject } from 'react';
+import { Fragment, memo, useEffect, useState, type ComponentType, type RefObject } from 'react';
 import { t } from '../../i18n/translate.js';
 import { IconButton } from '../../ui/controls/icon-button.js';
 import {
@@ -16,8 +15,7 @@ import {
 import { typeInto } from '../../ui/input/typing.js';
 import type { Formatting, Selected } from '../../../../src/client/markup/toggle-format.js';
 import styles from './composer-toolbar.module.css';
-import { formatChange, hasTool, withLink } from './format-change.js';
-import type { FormatTool } from './format-change.js';
+import { formatChange, hasTool, withLink, type FormatTool } from './format-change.js';
 import { shortcutOf, useFormatKeys } from './format-keys.js';
 import { LinkDialog } from './link-dialog.js';
 

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Formatting } from '../../../../src/client/markup/toggle-format.js';
-import { formatChange, withLink } from './format-change.js';
-import type { FormatTool } from './format-change.js';
+import { formatChange, withLink, type FormatTool } from './format-change.js';
 
 /** `|` marks the cursor, or both ends of the selection. */
 function selected(marked: string) {

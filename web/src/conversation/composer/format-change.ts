@@ -1,13 +1,15 @@
 import { locatedNodes } from '../../../../src/client/markup/markup-node.js';
 import { labelledLink, withEscapes } from '../../../../src/client/markup/markup-writer.js';
 import { parseMarkup } from '../../../../src/client/markup/parse-markup.js';
-import { hasFormat, signs, withFormatToggled } from '../../../../src/client/markup/toggle-format.js';
-import type {
-  Format,
-  Formatting,
-  Selected,
-  Span,
-  WordFormat,
+import {
+  hasFormat,
+  signs,
+  withFormatToggled,
+  type Format,
+  type Formatting,
+  type Selected,
+  type Span,
+  type WordFormat,
 } from '../../../../src/client/markup/toggle-format.js';
 
 export type FormatTool = Format | 'link';

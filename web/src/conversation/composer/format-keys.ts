@@ -1,5 +1,4 @@
-import { useEffect, useEffectEvent } from 'react';
-import type { RefObject } from 'react';
+import { useEffect, useEffectEvent, type RefObject } from 'react';
 import { t } from '../../i18n/translate.js';
 import { isConverting, isMac, shortcutKey } from '../../ui/input/typing.js';
 import type { FormatTool } from './format-change.js';

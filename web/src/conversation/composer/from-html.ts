@@ -1,8 +1,6 @@
 import { fenced, tableOf, withEscapes } from '../../../../src/client/markup/markup-writer.js';
-import { indentOf, lineOf, monospace, styleOf } from './html-lines.js';
-import type { Run, Style } from './html-lines.js';
-import { cssOf, findAll, parseHtml, textOf } from './html-tree.js';
-import type { HtmlElement, HtmlNode } from './html-tree.js';
+import { indentOf, lineOf, monospace, styleOf, type Run, type Style } from './html-lines.js';
+import { cssOf, findAll, parseHtml, textOf, type HtmlElement, type HtmlNode } from './html-tree.js';
 
 const paragraphs = /^(?:p|h[1-6]|ul|ol|dl|table|figure)$/;
 const otherBlocks =

@@ -1,6 +1,5 @@
 import { codeSpan, labelledLink, literal, styledLine } from '../../../../src/client/markup/markup-writer.js';
-import { cssOf } from './html-tree.js';
-import type { HtmlElement } from './html-tree.js';
+import { cssOf, type HtmlElement } from './html-tree.js';
 
 /** What a text inherits from the elements around it. */
 export type Style = {

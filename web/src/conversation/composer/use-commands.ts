@@ -1,13 +1,11 @@
-import { useRef, useState } from 'react';
-import type { ReactNode } from 'react';
+import { useRef, useState, type ReactNode } from 'react';
 import { t } from '../../i18n/translate.js';
 import { useSession } from '../../session/session-context.js';
 import { showToast } from '../../ui/feedback/toast.js';
 import { focusWriting } from '../../ui/input/focus.js';
 import type { CommandOutcome } from '../commands/command-context.js';
 import type { Delivery } from '../commands/handle-command.js';
-import { commandIn } from '../commands/typed-command.js';
-import type { TypedCommand } from '../commands/typed-command.js';
+import { commandIn, type TypedCommand } from '../commands/typed-command.js';
 import type { ComposerProps } from './composer-props.js';
 import { loadCommands } from './lazy.js';
 

@@ -1,5 +1,4 @@
-import { useEffect, useRef } from 'react';
-import type { KeyboardEvent, RefObject } from 'react';
+import { useEffect, useRef, type KeyboardEvent, type RefObject } from 'react';
 import { hasKeys, isFinding } from '../../ui/input/focus.js';
 import { isConverting, useTypingAnywhere } from '../../ui/input/typing.js';
 import { toMessages } from './composer-field.js';

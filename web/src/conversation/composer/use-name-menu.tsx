@@ -1,5 +1,4 @@
-import { useState } from 'react';
-import type { ReactNode, RefObject } from 'react';
+import { useState, type ReactNode, type RefObject } from 'react';
 import { typedName } from '../../../../src/client/input/typed-name.js';
 import type { Conversation, Message } from '../../../../src/client/types.js';
 import { typeInto } from '../../ui/input/typing.js';

@@ -1,5 +1,4 @@
-import { useEffect, useRef } from 'react';
-import type { RefObject } from 'react';
+import { useEffect, useRef, type RefObject } from 'react';
 import { shortcutKey, typeInto } from '../../ui/input/typing.js';
 import type { pastedMarkup } from './pasted-markup.js';
 

@@ -1,5 +1,4 @@
-import { useCallback, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import type { ReactNode } from 'react';
+import { useCallback, useLayoutEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { ClientError } from '../../../../src/client/client-error.js';
 import type { OutboxExtras } from '../../../../src/client/outbox/outbox-storage.js';
 import { threadKey } from '../../../../src/client/rules/thread-key.js';

@@ -6,8 +6,8 @@ import {
   maxEmojiBytes,
   shortcodeOf,
   typedEmojiName,
+  type CustomEmoji,
 } from '../../../../src/client/rpc/emoji-client.js';
-import type { CustomEmoji } from '../../../../src/client/rpc/emoji-client.js';
 import { fileClientOf } from '../../files/transfer/file-client.js';
 import { t } from '../../i18n/translate.js';
 import { runsService, useServiceRole } from '../../session/service-role.js';

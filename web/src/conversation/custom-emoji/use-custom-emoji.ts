@@ -1,7 +1,5 @@
-import { EmojiClient, typedEmojiName } from '../../../../src/client/rpc/emoji-client.js';
-import type { CustomEmoji } from '../../../../src/client/rpc/emoji-client.js';
-import { useLiveList } from '../../session/use-live-list.js';
-import type { ListSource, ShownList } from '../../session/use-live-list.js';
+import { EmojiClient, typedEmojiName, type CustomEmoji } from '../../../../src/client/rpc/emoji-client.js';
+import { useLiveList, type ListSource, type ShownList } from '../../session/use-live-list.js';
 
 const emoji: ListSource<CustomEmoji> = {
   load: async (client) => EmojiClient.of(client).list(),

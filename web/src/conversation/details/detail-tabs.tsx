@@ -2,8 +2,7 @@ import { rightsIn } from '../../../../src/client/rules/group-rights.js';
 import type { Conversation } from '../../../../src/client/types.js';
 import { isEncrypted, isEncryptedDirect } from '../../../../src/model/content/encryption.js';
 import { t } from '../../i18n/translate.js';
-import { formatRoute } from '../../navigation/route.js';
-import type { ConversationRoute, Part } from '../../navigation/route.js';
+import { formatRoute, type ConversationRoute, type Part } from '../../navigation/route.js';
 import { scrollTabIntoView } from '../../ui/layout/scroll-tab-into-view.js';
 import styles from './detail-tabs.module.css';
 

@@ -1,5 +1,4 @@
-import { useEffect, useMemo, useRef, useState } from 'react';
-import type { ReactNode } from 'react';
+import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { targetOfConversation } from '../../../../src/client/rules/conversation-names.js';
 import type { Conversation, GroupSettings, Message, Target } from '../../../../src/client/types.js';
 import { isEncrypted, isEncryptedDirect } from '../../../../src/model/content/encryption.js';
@@ -8,8 +7,7 @@ import { GroupThreads } from '../threads/group-threads.js';
 import { focusIfLost } from '../../ui/input/focus.js';
 import { BackLink } from '../../ui/controls/back-link.js';
 import { BackIcon, CloseIcon } from '../../ui/icons/icons.js';
-import { formatRoute, go } from '../../navigation/route.js';
-import type { Part } from '../../navigation/route.js';
+import { formatRoute, go, type Part } from '../../navigation/route.js';
 import { useHotkeys } from '../../ui/input/use-hotkeys.js';
 import { useNarrow } from '../../browser/use-media.js';
 import { GroupBots } from '../../bots/group-bots.js';

@@ -1,5 +1,4 @@
-import { useId } from 'react';
-import type { ComponentProps } from 'react';
+import { useId, type ComponentProps } from 'react';
 import { Button } from '../../ui/controls/button.js';
 import styles from './explained-button.module.css';
 

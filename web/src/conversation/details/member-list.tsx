@@ -1,8 +1,7 @@
 import { useEffect, useMemo, useState } from 'react';
 import { BlockClient } from '../../../../src/client/rpc/block-client.js';
 import { rightsIn } from '../../../../src/client/rules/group-rights.js';
-import { memberActions } from '../../../../src/client/rules/member-actions.js';
-import type { MemberAction } from '../../../../src/client/rules/member-actions.js';
+import { memberActions, type MemberAction } from '../../../../src/client/rules/member-actions.js';
 import type { Group, Member } from '../../../../src/client/types.js';
 import { textOfPattern } from '../../../../src/client/input/wildcard.js';
 import { useAdmission } from '../../encryption/conversation/use-admission.js';

@@ -1,5 +1,4 @@
-import { useEffect, useRef, useState } from 'react';
-import type { SubmitEvent } from 'react';
+import { useEffect, useRef, useState, type SubmitEvent } from 'react';
 import type { TranscriptFormat } from '../../../../src/client/transcript/formats.js';
 import { transcriptDocument } from '../../../../src/client/transcript/transcript-document.js';
 import type { Conversation } from '../../../../src/client/types.js';

@@ -1,6 +1,5 @@
 import { useSyncExternalStore } from 'react';
-import { affects } from '../../../../src/client/outbox/outbox-change.js';
-import type { MessageChange } from '../../../../src/client/outbox/outbox-change.js';
+import { affects, type MessageChange } from '../../../../src/client/outbox/outbox-change.js';
 import type { ChangeEntry } from '../../../../src/client/outbox/outbox-entry.js';
 import type { Message } from '../../../../src/client/types.js';
 import { useSession } from '../../session/session-context.js';

@@ -1,5 +1,4 @@
-import { useCallback, useMemo, useRef, useState } from 'react';
-import type { RefObject } from 'react';
+import { useCallback, useMemo, useRef, useState, type RefObject } from 'react';
 import { ClientError } from '../../../../src/client/client-error.js';
 import type { OutboxEntry } from '../../../../src/client/outbox/outbox-entry.js';
 import { threadKey } from '../../../../src/client/rules/thread-key.js';
@@ -9,8 +8,7 @@ import { useSession } from '../../session/session-context.js';
 import { changeProblem } from '../../ui/feedback/error-text.js';
 import { go } from '../../navigation/route.js';
 import { showToast } from '../../ui/feedback/toast.js';
-import { useComposeTarget } from '../../model/messages/compose-target.js';
-import type { ComposeTarget } from '../../model/messages/compose-target.js';
+import { useComposeTarget, type ComposeTarget } from '../../model/messages/compose-target.js';
 import type { MessageDialog, RowActions } from '../../model/messages/row-actions.js';
 import { t } from '../../i18n/translate.js';
 import { openRoute } from '../../model/conversations/thread-route.js';

@@ -1,5 +1,4 @@
-import { useId, useLayoutEffect, useRef, useState } from 'react';
-import type { KeyboardEvent, RefObject } from 'react';
+import { useId, useLayoutEffect, useRef, useState, type KeyboardEvent, type RefObject } from 'react';
 import { maxTextBytes } from '../../../../src/client/rules/limits.js';
 import type { Conversation } from '../../../../src/client/types.js';
 import { isEncryptedDirect } from '../../../../src/model/content/encryption.js';
@@ -21,8 +20,7 @@ import { mentionAllCount } from '../mentions/mention-all-count.js';
 import { MentionAllDialog } from '../mentions/mention-all-dialog.js';
 import type { FocusRequest } from './edit.js';
 import styles from './message-editor.module.css';
-import { useEdit } from './use-edit.js';
-import type { EditProps } from './use-edit.js';
+import { useEdit, type EditProps } from './use-edit.js';
 import { useEditorFocus } from './use-editor-focus.js';
 
 type MessageEditorProps = EditProps & {

@@ -8,8 +8,7 @@ import { useSession } from '../../session/session-context.js';
 import { changeProblem } from '../../ui/feedback/error-text.js';
 import { showToast } from '../../ui/feedback/toast.js';
 import type { ActionError } from '../editing/use-message-tools.js';
-import { isFor, isUnsent } from './edit.js';
-import type { Edit } from './edit.js';
+import { isFor, isUnsent, type Edit } from './edit.js';
 
 export type EditProps = {
   readonly edit: Edit;

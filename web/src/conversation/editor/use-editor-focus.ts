@@ -1,5 +1,4 @@
-import { useEffect, useLayoutEffect } from 'react';
-import type { RefObject } from 'react';
+import { useEffect, useLayoutEffect, type RefObject } from 'react';
 import { focusWriting, hasKeys } from '../../ui/input/focus.js';
 import { isTyping } from '../../ui/input/typing.js';
 import type { Edit, FocusRequest } from './edit.js';

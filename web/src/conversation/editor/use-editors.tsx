@@ -1,13 +1,11 @@
-import { useCallback, useRef, useState } from 'react';
-import type { ReactNode } from 'react';
+import { useCallback, useRef, useState, type ReactNode } from 'react';
 import type { OutboxEntry } from '../../../../src/client/outbox/outbox-entry.js';
 import type { Conversation, Message } from '../../../../src/client/types.js';
 import { useSession } from '../../session/session-context.js';
 import { editName, setEditDraft } from '../../session/drafts/edit-draft.js';
 import { LazyBoundary } from '../../ui/lazy/lazy-boundary.js';
 import type { ActionError } from '../editing/use-message-tools.js';
-import { isFor, isUnsent } from './edit.js';
-import type { Edit, FocusRequest } from './edit.js';
+import { isFor, isUnsent, type Edit, type FocusRequest } from './edit.js';
 import { ActionErrorBar, MessageEditor } from './lazy.js';
 
 export type Editors = {

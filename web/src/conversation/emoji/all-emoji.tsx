@@ -1,13 +1,11 @@
 import words from 'emojilib';
-import { namedEmoji } from '../../../../src/client/input/emoji-search.js';
-import type { NamedEmoji } from '../../../../src/client/input/emoji-search.js';
+import { namedEmoji, type NamedEmoji } from '../../../../src/client/input/emoji-search.js';
 import { shortcodeOf } from '../../../../src/client/rpc/emoji-client.js';
 import { matchingEmoji, useCustomEmoji } from '../custom-emoji/use-custom-emoji.js';
 import { inUnicodeOrder, searchEmoji } from './emoji-codes.js';
 import { commonEmoji } from './emoji-common.js';
 import { EmojiSection } from './emoji-section.js';
-import { t } from '../../i18n/translate.js';
-import type { KeysUnder } from '../../i18n/translate.js';
+import { t, type KeysUnder } from '../../i18n/translate.js';
 import { translated } from '../../i18n/emoji.js';
 import styles from './emoji-menu.module.css';
 

@@ -1,5 +1,4 @@
-import { findEmoji } from '../../../../src/client/input/emoji-search.js';
-import type { NamedEmoji } from '../../../../src/client/input/emoji-search.js';
+import { findEmoji, type NamedEmoji } from '../../../../src/client/input/emoji-search.js';
 import list from './emoji-codes.txt?raw';
 import { commonEmoji } from './emoji-common.js';
 

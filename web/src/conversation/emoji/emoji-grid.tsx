@@ -1,5 +1,4 @@
-import { useState } from 'react';
-import type { KeyboardEvent } from 'react';
+import { useState, type KeyboardEvent } from 'react';
 import { LazyBoundary } from '../../ui/lazy/lazy-boundary.js';
 import { LazyComponent } from '../../ui/lazy/lazy-component.js';
 import { PaneLoading } from '../../ui/layout/pane-loading.js';

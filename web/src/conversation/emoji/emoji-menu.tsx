@@ -1,6 +1,5 @@
 import { Popover, Tabs } from 'radix-ui';
-import { useRef, useState } from 'react';
-import type { ReactElement } from 'react';
+import { useRef, useState, type ReactElement } from 'react';
 import { StickerGrid } from '../stickers/sticker-grid.js';
 import { focusWriting, hasKeys } from '../../ui/input/focus.js';
 import { useBackToClose } from '../../navigation/history.js';

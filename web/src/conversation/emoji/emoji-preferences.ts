@@ -3,8 +3,7 @@ import { Observable } from '../../../../src/client/async/observable.js';
 import { localStore } from '../../browser/page-storage.js';
 import { recentReactions } from '../../model/messages/recent-reactions.js';
 import { commonEmoji } from './emoji-common.js';
-import { inTone, tones } from '../../../../src/client/input/emoji-tones.js';
-import type { Tone } from '../../../../src/client/input/emoji-tones.js';
+import { inTone, tones, type Tone } from '../../../../src/client/input/emoji-tones.js';
 
 const toneKey = 'holdfast/skin-tone';
 

@@ -1,5 +1,4 @@
-import { useEffect, useMemo, useState } from 'react';
-import type { RefObject } from 'react';
+import { useEffect, useMemo, useState, type RefObject } from 'react';
 import type { NamedEmoji } from '../../../../src/client/input/emoji-search.js';
 import { shortcodeOf } from '../../../../src/client/rpc/emoji-client.js';
 import { typeInto } from '../../ui/input/typing.js';
@@ -8,10 +7,8 @@ import { EmojiView } from '../custom-emoji/emoji-view.js';
 import { matchingEmoji, useCustomEmoji } from '../custom-emoji/use-custom-emoji.js';
 import { codeOf, emojiNamed, suggestedEmoji } from './emoji-codes.js';
 import { inTone } from '../../../../src/client/input/emoji-tones.js';
-import { completedCode } from './emoji-typing.js';
-import type { TypedCode } from './emoji-typing.js';
-import { SuggestionMenu } from '../../ui/menus/suggestion-menu.js';
-import type { Suggestion } from '../../ui/menus/suggestion-menu.js';
+import { completedCode, type TypedCode } from './emoji-typing.js';
+import { SuggestionMenu, type Suggestion } from '../../ui/menus/suggestion-menu.js';
 import styles from '../../ui/menus/suggestion-menu.module.css';
 import { chosenTone } from './emoji-preferences.js';
 

@@ -1,7 +1,6 @@
 import { useSyncExternalStore } from 'react';
 import { Observable } from '../../../../src/client/async/observable.js';
-import { shownText, sourceOf } from '../../../../src/client/markup/markup-node.js';
-import type { MarkupNode } from '../../../../src/client/markup/markup-node.js';
+import { shownText, sourceOf, type MarkupNode } from '../../../../src/client/markup/markup-node.js';
 import { localStore } from '../../browser/page-storage.js';
 import { classes } from '../../ui/styles/classes.js';
 import { ColouredCode } from '../../ui/syntax/coloured-code.js';

@@ -1,5 +1,4 @@
-import { useLayoutEffect, useMemo, useRef, useState } from 'react';
-import type { ReactNode } from 'react';
+import { useLayoutEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';
 import { parseMarkup, sourceOf } from '../../../../src/client/markup/parse-markup.js';
 import { teamMentions } from '../../../../src/client/markup/team-mentions.js';

@@ -1,8 +1,6 @@
-import { useEffect, useId, useRef, useState } from 'react';
-import type { ReactNode } from 'react';
+import { useEffect, useId, useRef, useState, type ReactNode } from 'react';
 import { createPortal } from 'react-dom';
-import { shownText } from '../../../../src/client/markup/markup-node.js';
-import type { LabelledLink as Link } from '../../../../src/client/markup/markup-node.js';
+import { shownText, type LabelledLink as Link } from '../../../../src/client/markup/markup-node.js';
 import { t } from '../../i18n/translate.js';
 import { Button } from '../../ui/controls/button.js';
 import { Notice } from '../../ui/feedback/notice.js';

@@ -1,6 +1,14 @@
 import type { ReactNode } from 'react';
-import { childrenOf, shownText, sourceOf, standsAlone } from '../../../../src/client/markup/markup-node.js';
-import type { AnyNode, Item, MarkupNode, TableRow } from '../../../../src/client/markup/markup-node.js';
+import {
+  childrenOf,
+  shownText,
+  sourceOf,
+  standsAlone,
+  type AnyNode,
+  type Item,
+  type MarkupNode,
+  type TableRow,
+} from '../../../../src/client/markup/markup-node.js';
 import { t } from '../../i18n/translate.js';
 import { classes } from '../../ui/styles/classes.js';
 import { TextWithEmoji } from '../custom-emoji/emoji-picture.js';

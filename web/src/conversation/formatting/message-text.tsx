@@ -1,5 +1,4 @@
-import { memo } from 'react';
-import type { ReactNode } from 'react';
+import { memo, type ReactNode } from 'react';
 import type { Message } from '../../../../src/client/types.js';
 import { lazy } from '../../ui/lazy/lazy-component.js';
 import { classes } from '../../ui/styles/classes.js';

@@ -1,5 +1,4 @@
-import { createContext, useContext } from 'react';
-import type { ReactNode } from 'react';
+import { createContext, useContext, type ReactNode } from 'react';
 import type { Message } from '../../../../src/client/types.js';
 import { withTask } from '../../../../src/client/markup/markup-node.js';
 import { t } from '../../i18n/translate.js';

@@ -1,5 +1,4 @@
-import { shownText, sourceOf } from '../../../../src/client/markup/markup-node.js';
-import type { AnyNode } from '../../../../src/client/markup/markup-node.js';
+import { shownText, sourceOf, type AnyNode } from '../../../../src/client/markup/markup-node.js';
 import { beginningOf } from '../../model/messages/characters.js';
 
 /** The beginning of a formatted text, up to this number of UTF-16 units. A block that is cut keeps its whole `code`. */

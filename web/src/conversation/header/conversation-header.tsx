@@ -29,8 +29,7 @@ import { formatRoute } from '../../navigation/route.js';
 import { t } from '../../i18n/translate.js';
 import { isolated } from '../../ui/text/bidi-isolate.js';
 import styles from './conversation-header.module.css';
-import { shownName } from '../../model/conversations/partner.js';
-import type { Partner } from '../../model/conversations/partner.js';
+import { shownName, type Partner } from '../../model/conversations/partner.js';
 
 const FavoriteButton = lazy(async () => (await import('./favorite-button.js')).FavoriteButton);
 const PresenceNote = lazy(async () => (await import('./presence-note.js')).PresenceNote);

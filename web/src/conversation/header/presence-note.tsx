@@ -1,5 +1,4 @@
-import { useEffect, useSyncExternalStore } from 'react';
-import type { ReactNode } from 'react';
+import { useEffect, useSyncExternalStore, type ReactNode } from 'react';
 import type { Conversation } from '../../../../src/client/types.js';
 import { typingText } from '../../../../src/client/display-text/typing-text.js';
 import { isEncryptedDirect } from '../../../../src/model/content/encryption.js';

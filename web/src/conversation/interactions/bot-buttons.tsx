@@ -1,5 +1,10 @@
 import { useRef, useState } from 'react';
-import { InteractionClient } from '../../../../src/client/rpc/interaction-client.js';
+import {
+  InteractionClient,
+  type Button as BotButton,
+  type Buttons,
+  type PressRequest,
+} from '../../../../src/client/rpc/interaction-client.js';
 import { t } from '../../i18n/translate.js';
 import { useSession } from '../../session/session-context.js';
 import { Button } from '../../ui/controls/button.js';
@@ -7,11 +12,6 @@ import { Notice } from '../../ui/feedback/notice.js';
 import { useAction } from '../../ui/feedback/use-action.js';
 import { LazyBoundary } from '../../ui/lazy/lazy-boundary.js';
 import { lazy } from '../../ui/lazy/lazy-component.js';
-import type {
-  Button as BotButton,
-  Buttons,
-  PressRequest,
-} from '../../../../src/client/rpc/interaction-client.js';
 import { systemRandom } from '../../../../src/client/async/random.js';
 import { isMisleading } from '../../../../src/client/display-text/button-text.js';
 import { LabelledLink } from '../formatting/labelled-link.js';

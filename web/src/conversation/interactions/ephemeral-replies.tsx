@@ -1,13 +1,11 @@
-import { InteractionClient } from '../../../../src/client/rpc/interaction-client.js';
-import type { EphemeralReply } from '../../../../src/client/rpc/interaction-client.js';
+import { InteractionClient, type EphemeralReply } from '../../../../src/client/rpc/interaction-client.js';
 import { t } from '../../i18n/translate.js';
 import { useSession } from '../../session/session-context.js';
 import { IconButton } from '../../ui/controls/icon-button.js';
 import { CloseIcon } from '../../ui/icons/icons.js';
 import { Notice } from '../../ui/feedback/notice.js';
 import { useAction } from '../../ui/feedback/use-action.js';
-import { useLiveList } from '../../session/use-live-list.js';
-import type { ListSource } from '../../session/use-live-list.js';
+import { useLiveList, type ListSource } from '../../session/use-live-list.js';
 import { MessageText } from '../formatting/message-text.js';
 import { BotButtons } from './bot-buttons.js';
 import styles from './interactions.module.css';

@@ -8,8 +8,7 @@ import { useShowsPreviews } from './preview-setting.js';
 import { useBlocked, useSession } from '../../session/session-context.js';
 import { LinkCard } from './link-card.js';
 import { LinkPreviews } from './link-previews.js';
-import { previewedLink } from './previewed-link.js';
-import type { PreviewedLink } from './previewed-link.js';
+import { previewedLink, type PreviewedLink } from './previewed-link.js';
 
 const ofClients = new WeakMap<ChatClient, LinkPreviews>();
 

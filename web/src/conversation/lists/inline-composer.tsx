@@ -1,11 +1,9 @@
-import { useEffect, useEffectEvent, useLayoutEffect, useRef } from 'react';
-import type { KeyboardEvent } from 'react';
+import { useEffect, useEffectEvent, useLayoutEffect, useRef, type KeyboardEvent } from 'react';
 import { threadKey } from '../../../../src/client/rules/thread-key.js';
 import type { Message } from '../../../../src/client/types.js';
 import { t } from '../../i18n/translate.js';
 import { partnerOf } from '../../model/conversations/partner.js';
-import { useTimeline } from '../../model/conversations/use-timeline.js';
-import type { OpenTimeline } from '../../model/conversations/use-timeline.js';
+import { useTimeline, type OpenTimeline } from '../../model/conversations/use-timeline.js';
 import { composeTargetName } from '../../model/messages/compose-target.js';
 import { draftName } from '../../session/drafts/draft-name.js';
 import { usePeople, useSession } from '../../session/session-context.js';

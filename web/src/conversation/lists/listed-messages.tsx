@@ -1,5 +1,4 @@
-import { useMemo, useState } from 'react';
-import type { ReactNode } from 'react';
+import { useMemo, useState, type ReactNode } from 'react';
 import { affects } from '../../../../src/client/outbox/outbox-change.js';
 import type { Conversation, Message } from '../../../../src/client/types.js';
 import { PreviewContext } from '../../model/messages/preview-context.js';
@@ -21,8 +20,7 @@ import { InlineComposer } from './inline-composer.js';
 import { onListedKey } from './listed-keys.js';
 import styles from './listed-messages.module.css';
 import { ReplyBox } from './reply-box.js';
-import { useListedActions } from './use-listed-actions.js';
-import type { Wish } from './use-listed-actions.js';
+import { useListedActions, type Wish } from './use-listed-actions.js';
 
 type ListedMessagesProps = {
   readonly conversationId: string;

@@ -3,8 +3,7 @@ import { isEncrypted } from '../../../../src/model/content/encryption.js';
 import { useOpenGroups } from '../../groups/use-found-groups.js';
 import { useChat } from '../../session/session-context.js';
 import { Avatar } from '../../people/avatar.js';
-import { SuggestionMenu } from '../../ui/menus/suggestion-menu.js';
-import type { SuggestingProps } from '../../ui/menus/suggestion-menu.js';
+import { SuggestionMenu, type SuggestingProps } from '../../ui/menus/suggestion-menu.js';
 import { t } from '../../i18n/translate.js';
 import styles from '../../ui/menus/suggestion-menu.module.css';
 

@@ -15,8 +15,7 @@ import { useTeams } from '../../people/use-teams.js';
 import { usePeople, useSession } from '../../session/session-context.js';
 import { PresentAvatar } from '../../people/present-avatar.js';
 import { PeopleIcon } from '../../ui/icons/icons.js';
-import { SuggestionMenu } from '../../ui/menus/suggestion-menu.js';
-import type { SuggestingProps, Suggestion } from '../../ui/menus/suggestion-menu.js';
+import { SuggestionMenu, type SuggestingProps, type Suggestion } from '../../ui/menus/suggestion-menu.js';
 import { t } from '../../i18n/translate.js';
 import styles from '../../ui/menus/suggestion-menu.module.css';
 

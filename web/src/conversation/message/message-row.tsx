@@ -1,5 +1,4 @@
-import { memo, useState } from 'react';
-import type { ReactNode } from 'react';
+import { memo, useState, type ReactNode } from 'react';
 import { serverClock } from '../../../../src/client/transport/server-clock.js';
 import { isFor } from '../../../../src/client/rules/group-changes.js';
 import { isTakenFrom } from '../../../../src/client/rules/text-validation.js';
@@ -24,8 +23,7 @@ import { AskedMenu } from '../../ui/menus/menu-button.js';
 import { clockTime, exactTime } from '../../ui/time/times.js';
 import type { Reader } from '../../model/messages/use-reader.js';
 import type { Quoted } from './message-quote.js';
-import { onRightClick } from '../../ui/input/right-click.js';
-import type { Point } from '../../ui/input/right-click.js';
+import { onRightClick, type Point } from '../../ui/input/right-click.js';
 import type { RowActions } from '../../model/messages/row-actions.js';
 import { isFewEmoji } from '../../model/messages/characters.js';
 import { MessageText } from '../formatting/message-text.js';

@@ -3,8 +3,7 @@ import type { OutboxEntry } from '../../../../src/client/outbox/outbox-entry.js'
 import { useSession } from '../../session/session-context.js';
 import { focusWriting } from '../../ui/input/focus.js';
 import { EditIcon, SendIcon, TrashIcon } from '../../ui/icons/icons.js';
-import { Menu } from '../../ui/menus/menu.js';
-import type { MenuItem } from '../../ui/menus/menu.js';
+import { Menu, type MenuItem } from '../../ui/menus/menu.js';
 import { t } from '../../i18n/translate.js';
 import type { RowActions } from '../../model/messages/row-actions.js';
 

@@ -1,7 +1,5 @@
-import { memo, useState } from 'react';
-import type { ReactNode } from 'react';
-import { hasLostUrgency } from '../../../../src/client/outbox/outbox-entry.js';
-import type { OutboxEntry } from '../../../../src/client/outbox/outbox-entry.js';
+import { memo, useState, type ReactNode } from 'react';
+import { hasLostUrgency, type OutboxEntry } from '../../../../src/client/outbox/outbox-entry.js';
 import { useLayout } from '../../session/layout.js';
 import { PendingUrgentCard } from '../urgent/urgent-card.js';
 import { BubbleName } from './bubble-name.js';

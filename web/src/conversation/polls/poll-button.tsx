@@ -1,5 +1,4 @@
-import { useState } from 'react';
-import type { ComponentProps } from 'react';
+import { useState, type ComponentProps } from 'react';
 import { focusWriting } from '../../ui/input/focus.js';
 import { IconButton } from '../../ui/controls/icon-button.js';
 import { t } from '../../i18n/translate.js';

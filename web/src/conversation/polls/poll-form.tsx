@@ -9,8 +9,7 @@ import { isConverting } from '../../ui/input/typing.js';
 import check from '../../ui/styles/check.module.css';
 import choice from '../../ui/styles/choice.module.css';
 import styles from './poll-form.module.css';
-import { draftedPoll } from './use-poll-draft.js';
-import type { PollDraft } from './use-poll-draft.js';
+import { draftedPoll, type PollDraft } from './use-poll-draft.js';
 
 type PollFormProps = {
   readonly draft: PollDraft;

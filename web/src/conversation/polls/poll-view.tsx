@@ -1,5 +1,4 @@
-import { useContext, useId, useRef, useState, useSyncExternalStore } from 'react';
-import type { ReactNode } from 'react';
+import { useContext, useId, useRef, useState, useSyncExternalStore, type ReactNode } from 'react';
 import type { Message } from '../../../../src/client/types.js';
 import { affects } from '../../../../src/client/outbox/outbox-change.js';
 import { lazy } from '../../ui/lazy/lazy-component.js';

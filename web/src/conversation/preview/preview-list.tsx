@@ -17,8 +17,7 @@ import { quoteIn, RowView } from '../timeline/row-view.js';
 import { rowsOf } from '../timeline/rows.js';
 import { ScrollAnchor } from '../timeline/scroll-anchor.js';
 import styles from './preview.module.css';
-import { usePreview } from './use-preview.js';
-import type { PreviewPlace } from './use-preview.js';
+import { usePreview, type PreviewPlace } from './use-preview.js';
 
 type PreviewListProps = PreviewPlace & { readonly label: string; readonly onShow: (seq: number) => void };
 

@@ -1,6 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
-import { reminderTag } from '../../../../src/client/rpc/reminder-client.js';
-import type { AnyReminder } from '../../../../src/client/rpc/reminder-client.js';
+import { reminderTag, type AnyReminder } from '../../../../src/client/rpc/reminder-client.js';
 import { isEncrypted } from '../../../../src/model/content/encryption.js';
 import { t } from '../../i18n/translate.js';
 import { canNotify } from '../../notifications/can-notify.js';

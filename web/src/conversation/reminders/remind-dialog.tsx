@@ -1,6 +1,9 @@
 import { useState } from 'react';
-import { ReminderClient, maxReminderText } from '../../../../src/client/rpc/reminder-client.js';
-import type { ReminderTarget } from '../../../../src/client/rpc/reminder-client.js';
+import {
+  ReminderClient,
+  maxReminderText,
+  type ReminderTarget,
+} from '../../../../src/client/rpc/reminder-client.js';
 import { serverClock } from '../../../../src/client/transport/server-clock.js';
 import type { Time } from '../../../../src/client/types.js';
 import { t } from '../../i18n/translate.js';

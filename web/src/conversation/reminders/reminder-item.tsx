@@ -1,7 +1,5 @@
-import { useState } from 'react';
-import type { ReactNode } from 'react';
-import { ReminderClient } from '../../../../src/client/rpc/reminder-client.js';
-import type { AnyReminder } from '../../../../src/client/rpc/reminder-client.js';
+import { useState, type ReactNode } from 'react';
+import { ReminderClient, type AnyReminder } from '../../../../src/client/rpc/reminder-client.js';
 import { t } from '../../i18n/translate.js';
 import { useChat, usePeople, useSession } from '../../session/session-context.js';
 import { Notice } from '../../ui/feedback/notice.js';

@@ -1,5 +1,4 @@
-import { ReminderClient } from '../../../../src/client/rpc/reminder-client.js';
-import type { AnyReminder } from '../../../../src/client/rpc/reminder-client.js';
+import { ReminderClient, type AnyReminder } from '../../../../src/client/rpc/reminder-client.js';
 import type { ChatEvent } from '../../../../src/client/types.js';
 import { formatRoute } from '../../navigation/route.js';
 import type { ListSource } from '../../session/use-live-list.js';

@@ -2,8 +2,7 @@ import { ClientError } from '../../../../src/client/client-error.js';
 import type { OutboxExtras } from '../../../../src/client/outbox/outbox-storage.js';
 import type { ScheduleRequest } from '../../../../src/client/rpc/scheduled-client.js';
 import type { Drafts } from '../../session/drafts/drafts.js';
-import { attemptsIn, persistAttempts, placeOf } from './attempts.js';
-import type { Attempt, Place } from './attempts.js';
+import { attemptsIn, persistAttempts, placeOf, type Attempt, type Place } from './attempts.js';
 
 type Scheduling = {
   readonly timeline: Place;

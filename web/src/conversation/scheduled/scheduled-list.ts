@@ -1,13 +1,12 @@
-import { ScheduledClient } from '../../../../src/client/rpc/scheduled-client.js';
-import type {
-  ScheduledChange,
-  ScheduledMessage,
-  ScheduleRequest,
+import {
+  ScheduledClient,
+  type ScheduledChange,
+  type ScheduledMessage,
+  type ScheduleRequest,
 } from '../../../../src/client/rpc/scheduled-client.js';
 import type { LiveList } from '../../../../src/client/state/live-list.js';
 import type { OpenSession } from '../../session/app.js';
-import { sharedList } from '../../session/use-live-list.js';
-import type { ListSource } from '../../session/use-live-list.js';
+import { sharedList, type ListSource } from '../../session/use-live-list.js';
 
 /** The user's scheduled messages of all conversations, the earliest first. */
 export const scheduledMessages: ListSource<ScheduledMessage> = {

@@ -1,5 +1,4 @@
-import { useEffect, useEffectEvent, useRef, useState } from 'react';
-import type { RefObject } from 'react';
+import { useEffect, useEffectEvent, useRef, useState, type RefObject } from 'react';
 import { ClientError } from '../../../../src/client/client-error.js';
 import type { OutboxExtras } from '../../../../src/client/outbox/outbox-storage.js';
 import { serverClock } from '../../../../src/client/transport/server-clock.js';

@@ -1,5 +1,4 @@
-import { useState } from 'react';
-import type { ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
 import { serverClock } from '../../../../src/client/transport/server-clock.js';
 import type { Time } from '../../../../src/client/types.js';
 import { deviceClock, localDate } from '../../../../src/platform/time/device-clock.js';
@@ -11,8 +10,14 @@ import { TextField } from '../../ui/controls/text-field.js';
 import { clockTime } from '../../ui/time/times.js';
 import { t } from '../../i18n/translate.js';
 import styles from './scheduled.module.css';
-import { fieldsOf, timeOf, usualTimes } from './send-times.js';
-import type { TimeFields, TimeProblem, UsualTime } from './send-times.js';
+import {
+  fieldsOf,
+  timeOf,
+  usualTimes,
+  type TimeFields,
+  type TimeProblem,
+  type UsualTime,
+} from './send-times.js';
 import { dayText } from './time-text.js';
 
 type TimeChoiceProps = {

@@ -1,7 +1,6 @@
 import { ClientError } from '../../../../src/client/client-error.js';
 import { useSession } from '../../session/session-context.js';
-import { useAction } from '../../ui/feedback/use-action.js';
-import type { Action } from '../../ui/feedback/use-action.js';
+import { useAction, type Action } from '../../ui/feedback/use-action.js';
 import { t } from '../../i18n/translate.js';
 
 /** Like `useAction`. Nothing waits for a connection here, because its time might pass meanwhile. */

@@ -1,11 +1,23 @@
-import { stickerSide } from '../../../../src/model/content/file-kind.js';
-import type { Sticker } from '../../../../src/model/content/file-kind.js';
-import { idOfMood, moods } from '../../../../src/model/content/moods.js';
-import type { Mood } from '../../../../src/model/content/moods.js';
+import { stickerSide, type Sticker } from '../../../../src/model/content/file-kind.js';
+import { idOfMood, moods, type Mood } from '../../../../src/model/content/moods.js';
 import { resizePicture } from '../../files/pictures/resize-picture.js';
-import { both, colours, dot, eye, eyes, frontArm, gladEyes, grin, line } from './octopus.js';
-import { octopus, placed, shape, shutEyes, smile } from './octopus.js';
-import type { Pose } from './octopus.js';
+import {
+  both,
+  colours,
+  dot,
+  eye,
+  eyes,
+  frontArm,
+  gladEyes,
+  grin,
+  line,
+  octopus,
+  placed,
+  shape,
+  shutEyes,
+  smile,
+  type Pose,
+} from './octopus.js';
 
 export type PackSticker = {
   readonly mood: Mood;

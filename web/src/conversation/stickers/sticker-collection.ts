@@ -5,8 +5,7 @@ import { fallbackName } from '../../../../src/model/content/fallback.js';
 import { fileClientOf } from '../../files/transfer/file-client.js';
 import { loadWhole } from '../../files/transfer/file-source.js';
 import type { OpenSession } from '../../session/app.js';
-import { sharedList } from '../../session/use-live-list.js';
-import type { ListSource } from '../../session/use-live-list.js';
+import { sharedList, type ListSource } from '../../session/use-live-list.js';
 
 const collections = new WeakMap<OpenSession['model'], StickerCollection>();
 

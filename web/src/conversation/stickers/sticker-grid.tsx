@@ -1,10 +1,8 @@
-import { useEffect, useRef, useState } from 'react';
-import type { KeyboardEvent } from 'react';
+import { useEffect, useRef, useState, type KeyboardEvent } from 'react';
 import { ClientError } from '../../../../src/client/client-error.js';
 import type { PersonalSticker } from '../../../../src/client/files/personal-sticker.js';
 import { fallbackName } from '../../../../src/model/content/fallback.js';
-import { stickerSide } from '../../../../src/model/content/file-kind.js';
-import type { Sticker } from '../../../../src/model/content/file-kind.js';
+import { stickerSide, type Sticker } from '../../../../src/model/content/file-kind.js';
 import type { NewMessage } from '../../model/messages/new-message.js';
 import { CanvasRefused } from '../../files/pictures/canvas-blob.js';
 import { contents } from '../../files/transfer/outbox-blobs.js';

@@ -1,5 +1,4 @@
-import { useCallback, useState } from 'react';
-import type { SubmitEvent } from 'react';
+import { useCallback, useState, type SubmitEvent } from 'react';
 import { isFoundIn } from '../../../../src/client/rules/name-match.js';
 import type { Message } from '../../../../src/client/types.js';
 import styles from '../../ui/styles/message-dialogs.module.css';

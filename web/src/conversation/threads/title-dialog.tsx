@@ -1,5 +1,4 @@
-import { useState } from 'react';
-import type { SubmitEvent } from 'react';
+import { useState, type SubmitEvent } from 'react';
 import { maxTitle } from '../../../../src/client/rules/limits.js';
 import type { Message } from '../../../../src/client/types.js';
 import styles from '../../ui/styles/message-dialogs.module.css';

@@ -1,7 +1,6 @@
 import { useEffect, useState, useSyncExternalStore } from 'react';
 import type { ThreadQuery } from '../../../../src/client/rpc/thread-client.js';
-import { ThreadList } from '../../../../src/client/threads/thread-list.js';
-import type { ThreadListSnapshot } from '../../../../src/client/threads/thread-list.js';
+import { ThreadList, type ThreadListSnapshot } from '../../../../src/client/threads/thread-list.js';
 import type { ListedThread } from '../../../../src/client/types.js';
 import { useChat, useSession } from '../../session/session-context.js';
 

@@ -1,5 +1,13 @@
-import { useEffect, useImperativeHandle, useLayoutEffect, useRef, useState } from 'react';
-import type { ReactNode, RefObject, WheelEvent } from 'react';
+import {
+  useEffect,
+  useImperativeHandle,
+  useLayoutEffect,
+  useRef,
+  useState,
+  type ReactNode,
+  type RefObject,
+  type WheelEvent,
+} from 'react';
 import { flushSync } from 'react-dom';
 import type { Place } from '../../../../src/client/cache/cached-chat.js';
 import type { OutboxEntry } from '../../../../src/client/outbox/outbox-entry.js';
@@ -21,8 +29,7 @@ import { onCopy } from './copied-text.js';
 import { onListKey } from './list-keys.js';
 import { noteOpenMenu, onlyClose } from '../../ui/input/closing-click.js';
 import { onPress, onTap } from '../../ui/input/long-press.js';
-import { shownName } from '../../model/conversations/partner.js';
-import type { Partner } from '../../model/conversations/partner.js';
+import { shownName, type Partner } from '../../model/conversations/partner.js';
 import { ReadPosition } from './read-position.js';
 import type { RowActions } from '../../model/messages/row-actions.js';
 import { lastSeqOf } from './row-batches.js';

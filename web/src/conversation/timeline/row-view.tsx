@@ -1,5 +1,4 @@
-import { memo } from 'react';
-import type { ReactNode } from 'react';
+import { memo, type ReactNode } from 'react';
 import { FoldedRow } from './lazy.js';
 import { LazyBoundary } from '../../ui/lazy/lazy-boundary.js';
 import { dayName, exactTime } from '../../ui/time/times.js';

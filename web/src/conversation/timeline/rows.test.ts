@@ -1,8 +1,7 @@
 import { expect, it } from 'vitest';
 import type { OutboxEntry } from '../../../../src/client/outbox/outbox-entry.js';
 import type { Message } from '../../../../src/client/types.js';
-import { rowsOf } from './rows.js';
-import type { Row } from './rows.js';
+import { rowsOf, type Row } from './rows.js';
 
 const noon = new Date('2026-03-10T12:00:00').getTime();
 const minute = 60_000;

@@ -1,5 +1,4 @@
-import { hasLostUrgency } from '../../../../src/client/outbox/outbox-entry.js';
-import type { OutboxEntry } from '../../../../src/client/outbox/outbox-entry.js';
+import { hasLostUrgency, type OutboxEntry } from '../../../../src/client/outbox/outbox-entry.js';
 import type { Message, Time } from '../../../../src/client/types.js';
 import { localDate } from '../../../../src/platform/time/device-clock.js';
 import { isSameDay } from '../../ui/time/times.js';

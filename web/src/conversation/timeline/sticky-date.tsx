@@ -1,5 +1,4 @@
-import { useEffect, useEffectEvent, useState } from 'react';
-import type { RefObject } from 'react';
+import { useEffect, useEffectEvent, useState, type RefObject } from 'react';
 import type { Message, Time } from '../../../../src/client/types.js';
 import { dayAfter } from '../../../../src/platform/time/device-clock.js';
 import { dayName } from '../../ui/time/times.js';

@@ -1,5 +1,4 @@
-import { useEffect, useEffectEvent, useRef } from 'react';
-import type { RefObject } from 'react';
+import { useEffect, useEffectEvent, useRef, type RefObject } from 'react';
 import type { Message } from '../../../../src/client/types.js';
 import { ReplyIcon } from '../../ui/icons/icons.js';
 import type { RowActions } from '../../model/messages/row-actions.js';

@@ -1,6 +1,5 @@
 import { useLayoutEffect, useMemo, useRef } from 'react';
-import type { RowsInput, Row } from './rows.js';
-import { rowsOf, withSame } from './rows.js';
+import { rowsOf, withSame, type RowsInput, type Row } from './rows.js';
 import type { Reader } from '../../model/messages/use-reader.js';
 
 /** The rows of a conversation. A row stays the same object until it changes. */

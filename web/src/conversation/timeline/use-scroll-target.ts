@@ -1,5 +1,4 @@
-import { useLayoutEffect, useRef } from 'react';
-import type { RefObject } from 'react';
+import { useLayoutEffect, useRef, type RefObject } from 'react';
 import type { Timeline } from '../../../../src/client/timeline.js';
 import type { ReadPosition } from './read-position.js';
 import type { ScrollAnchor } from './scroll-anchor.js';

@@ -1,5 +1,4 @@
-import { UrgentClient } from '../../../../src/client/rpc/urgent-client.js';
-import type { UrgentAction } from '../../../../src/client/rpc/urgent-client.js';
+import { UrgentClient, type UrgentAction } from '../../../../src/client/rpc/urgent-client.js';
 import type { Message } from '../../../../src/client/types.js';
 import { t } from '../../i18n/translate.js';
 import { useIncidentItems } from '../../incidents/use-incident-items.js';

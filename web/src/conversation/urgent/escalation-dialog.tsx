@@ -1,10 +1,12 @@
 import { useCallback, useMemo, useState } from 'react';
 import { BotClient } from '../../../../src/client/rpc/bot-client.js';
-import { UrgentClient, defaultPolicy, urgentLimits } from '../../../../src/client/rpc/urgent-client.js';
-import type {
-  EscalationPolicy,
-  SharedPolicy,
-  UrgentSenders,
+import {
+  UrgentClient,
+  defaultPolicy,
+  urgentLimits,
+  type EscalationPolicy,
+  type SharedPolicy,
+  type UrgentSenders,
 } from '../../../../src/client/rpc/urgent-client.js';
 import { t } from '../../i18n/translate.js';
 import { useSession } from '../../session/session-context.js';

@@ -1,5 +1,4 @@
-import { useCallback, useMemo, useState } from 'react';
-import type { ReactNode } from 'react';
+import { useCallback, useMemo, useState, type ReactNode } from 'react';
 import { isBot } from '../../../../src/client/display-text/people-text.js';
 import type { TeamSummary } from '../../../../src/client/rpc/team-client.js';
 import { UrgentClient } from '../../../../src/client/rpc/urgent-client.js';
@@ -8,8 +7,7 @@ import { t } from '../../i18n/translate.js';
 import { Avatar } from '../../people/avatar.js';
 import { TeamSign } from '../../people/chosen-people.js';
 import { FullName } from '../../people/full-name.js';
-import { bareName } from '../../people/name-search.js';
-import type { Named } from '../../people/name-search.js';
+import { bareName, type Named } from '../../people/name-search.js';
 import { useNameSearch } from '../../people/use-name-search.js';
 import { useTeamClient, useTeams } from '../../people/use-teams.js';
 import { usePeople, useSession } from '../../session/session-context.js';

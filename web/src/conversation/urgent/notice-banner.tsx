@@ -1,6 +1,5 @@
 import { useEffect, useId, useRef, useState } from 'react';
-import { NoticeClient, isNoticeKind } from '../../../../src/client/rpc/notice-client.js';
-import type { Notice } from '../../../../src/client/rpc/notice-client.js';
+import { NoticeClient, isNoticeKind, type Notice } from '../../../../src/client/rpc/notice-client.js';
 import { rightsIn } from '../../../../src/client/rules/group-rights.js';
 import { t } from '../../i18n/translate.js';
 import { previewOf } from '../../model/messages/preview.js';

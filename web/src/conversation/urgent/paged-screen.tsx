@@ -17,10 +17,8 @@ import { watchClock } from '../../ui/time/watch-clock.js';
 import { countText, usePageWording } from './page-wording.js';
 import { PagedRow } from './paged-row.js';
 import styles from './paged-screen.module.css';
-import { PendingList } from './pending-list.js';
-import type { PendingItem } from './pending-list.js';
-import { useAnswers } from './use-answers.js';
-import type { Answer } from './use-answers.js';
+import { PendingList, type PendingItem } from './pending-list.js';
+import { useAnswers, type Answer } from './use-answers.js';
 import { useSeen } from './use-seen.js';
 import { useSettled } from './use-settled.js';
 

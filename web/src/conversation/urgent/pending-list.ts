@@ -2,10 +2,13 @@ import { systemClock } from '../../../../src/client/async/clock.js';
 import { Observable } from '../../../../src/client/async/observable.js';
 import { DrillNotifier } from '../../../../src/client/notifications/drill-notifier.js';
 import { UrgentNotifier } from '../../../../src/client/notifications/urgent-notifier.js';
-import { DrillClient, drillTag, isDrillTag } from '../../../../src/client/rpc/drill-client.js';
-import type { PendingDrill } from '../../../../src/client/rpc/drill-client.js';
-import { UrgentClient, urgentTag } from '../../../../src/client/rpc/urgent-client.js';
-import type { PendingUrgent } from '../../../../src/client/rpc/urgent-client.js';
+import {
+  DrillClient,
+  drillTag,
+  isDrillTag,
+  type PendingDrill,
+} from '../../../../src/client/rpc/drill-client.js';
+import { UrgentClient, urgentTag, type PendingUrgent } from '../../../../src/client/rpc/urgent-client.js';
 import type { Message } from '../../../../src/client/types.js';
 import { urgentOf } from '../../model/messages/use-urgent.js';
 import { withNotifications } from '../../notifications/notifications.js';

@@ -1,5 +1,8 @@
-import { urgentLimits } from '../../../../src/client/rpc/urgent-client.js';
-import type { EscalationRules, EscalationStep } from '../../../../src/client/rpc/urgent-client.js';
+import {
+  urgentLimits,
+  type EscalationRules,
+  type EscalationStep,
+} from '../../../../src/client/rpc/urgent-client.js';
 
 /** A step as it is typed. */
 export type StepDraft = {

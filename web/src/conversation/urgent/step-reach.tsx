@@ -1,12 +1,10 @@
-import type { StepReach as Reach } from '../../../../src/client/rpc/urgent-client.js';
-import { reachLists } from '../../../../src/client/rpc/urgent-client.js';
+import { reachLists, type StepReach as Reach } from '../../../../src/client/rpc/urgent-client.js';
 import { t } from '../../i18n/translate.js';
 import { AlertIcon, CheckIcon } from '../../ui/icons/icons.js';
 import { classes } from '../../ui/styles/classes.js';
 import { isolated } from '../../ui/text/bidi-isolate.js';
 import styles from './escalation-dialog.module.css';
-import { stepOf } from './step-draft.js';
-import type { StepDraft } from './step-draft.js';
+import { stepOf, type StepDraft } from './step-draft.js';
 
 type StepReachProps = { readonly draft: StepDraft; readonly reach: Reach; readonly lacksMailServer: boolean };
 type Line = { readonly label: string; readonly text: string; readonly works: boolean };

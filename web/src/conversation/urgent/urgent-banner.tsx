@@ -13,11 +13,9 @@ import { LazyBoundary } from '../../ui/lazy/lazy-boundary.js';
 import { lazy } from '../../ui/lazy/lazy-component.js';
 import { PageNotification } from './page-notification.js';
 import { countText, usePageWording } from './page-wording.js';
-import { PendingList } from './pending-list.js';
-import type { PendingItem } from './pending-list.js';
+import { PendingList, type PendingItem } from './pending-list.js';
 import styles from './urgent-banner.module.css';
-import { useAnswers } from './use-answers.js';
-import type { Answer } from './use-answers.js';
+import { useAnswers, type Answer } from './use-answers.js';
 import { settling, useSettled } from './use-settled.js';
 
 const PagedScreen = lazy(async () => (await import('./paged-screen.js')).PagedScreen);

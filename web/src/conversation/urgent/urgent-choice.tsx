@@ -1,7 +1,10 @@
 import { useCallback } from 'react';
 import { ClientError } from '../../../../src/client/client-error.js';
-import { UrgentClient } from '../../../../src/client/rpc/urgent-client.js';
-import type { UrgentMode, UrgentPreview } from '../../../../src/client/rpc/urgent-client.js';
+import {
+  UrgentClient,
+  type UrgentMode,
+  type UrgentPreview,
+} from '../../../../src/client/rpc/urgent-client.js';
 import { mentionedIn, online } from '../../../../src/client/rules/text-validation.js';
 import type { Conversation } from '../../../../src/client/types.js';
 import { t } from '../../i18n/translate.js';

@@ -1,8 +1,7 @@
 import { useState } from 'react';
 import { ClientError } from '../../../../src/client/client-error.js';
 import { useSession } from '../../session/session-context.js';
-import { PendingList } from './pending-list.js';
-import type { PendingItem } from './pending-list.js';
+import { PendingList, type PendingItem } from './pending-list.js';
 
 export type Answer =
   | { readonly state: 'sending' | 'acknowledged' | 'snoozed' }

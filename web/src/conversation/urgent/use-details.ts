@@ -1,12 +1,15 @@
 import { useCallback, useEffect, useMemo, useRef } from 'react';
-import { UrgentClient } from '../../../../src/client/rpc/urgent-client.js';
-import type { Urgent, UrgentDetails, UrgentTimeline } from '../../../../src/client/rpc/urgent-client.js';
+import {
+  UrgentClient,
+  type Urgent,
+  type UrgentDetails,
+  type UrgentTimeline,
+} from '../../../../src/client/rpc/urgent-client.js';
 import { serverClock } from '../../../../src/client/transport/server-clock.js';
 import type { Message } from '../../../../src/client/types.js';
 import { t } from '../../i18n/translate.js';
 import { useChat, useSession } from '../../session/session-context.js';
-import { useLiveList } from '../../session/use-live-list.js';
-import type { ListSource } from '../../session/use-live-list.js';
+import { useLiveList, type ListSource } from '../../session/use-live-list.js';
 import type { Loaded } from '../../ui/feedback/use-loaded.js';
 
 /** Recipients whose display names are loaded. The others appear with their usernames. */

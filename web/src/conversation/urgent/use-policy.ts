@@ -2,11 +2,13 @@ import { useCallback } from 'react';
 import { unless } from '../../../../src/client/async/unless.js';
 import type { ChatClient } from '../../../../src/client/chat-client.js';
 import { hasReason } from '../../../../src/client/client-error.js';
-import { UrgentClient } from '../../../../src/client/rpc/urgent-client.js';
-import type { EscalationPolicy, SharedPolicy } from '../../../../src/client/rpc/urgent-client.js';
+import {
+  UrgentClient,
+  type EscalationPolicy,
+  type SharedPolicy,
+} from '../../../../src/client/rpc/urgent-client.js';
 import { useSession } from '../../session/session-context.js';
-import { useLoaded } from '../../ui/feedback/use-loaded.js';
-import type { Loaded } from '../../ui/feedback/use-loaded.js';
+import { useLoaded, type Loaded } from '../../ui/feedback/use-loaded.js';
 
 type Policies = { readonly policy: EscalationPolicy; readonly choices: readonly SharedPolicy[] };
 

@@ -1,11 +1,9 @@
 import { useEffect, useState } from 'react';
 import { ClientError } from '../../../../src/client/client-error.js';
-import { UrgentClient, defaultPolicy } from '../../../../src/client/rpc/urgent-client.js';
-import type { StepReach } from '../../../../src/client/rpc/urgent-client.js';
+import { UrgentClient, defaultPolicy, type StepReach } from '../../../../src/client/rpc/urgent-client.js';
 import { useSession } from '../../session/session-context.js';
 import { readingProblem } from '../../ui/feedback/error-text.js';
-import { stepOf } from './step-draft.js';
-import type { StepDraft } from './step-draft.js';
+import { stepOf, type StepDraft } from './step-draft.js';
 
 /** Milliseconds without typing before the preview is updated. */
 const pause = 300;

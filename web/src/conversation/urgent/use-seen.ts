@@ -1,5 +1,4 @@
-import { useEffect, useEffectEvent, useState } from 'react';
-import type { RefObject } from 'react';
+import { useEffect, useEffectEvent, useState, type RefObject } from 'react';
 
 /** Calls `onSeen` once the element has stayed in view for so many milliseconds. */
 export function useSeen(element: RefObject<Element | null>, time: number, onSeen: () => void): void {

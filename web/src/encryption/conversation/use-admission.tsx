@@ -1,12 +1,10 @@
-import { useState } from 'react';
-import type { ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
 import { ClientError } from '../../../../src/client/client-error.js';
 import { t } from '../../i18n/translate.js';
 import { usePeople } from '../../session/session-context.js';
 import { Button } from '../../ui/controls/button.js';
 import { Notice } from '../../ui/feedback/notice.js';
-import { useAction } from '../../ui/feedback/use-action.js';
-import type { Action } from '../../ui/feedback/use-action.js';
+import { useAction, type Action } from '../../ui/feedback/use-action.js';
 import { isolated } from '../../ui/text/bidi-isolate.js';
 import styles from '../keys.module.css';
 import { VerifyDialog } from '../verify-dialog.js';

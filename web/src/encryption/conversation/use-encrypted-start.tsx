@@ -7,8 +7,7 @@ import { asClientError } from '../encryption-failure.js';
 import { KeysDialog } from '../keys-dialog.js';
 import { encryptionOf } from '../encryption-of.js';
 import { ownStatus, useEncryptionOverview } from '../use-encryption.js';
-import { useAdmission } from './use-admission.js';
-import type { Admission } from './use-admission.js';
+import { useAdmission, type Admission } from './use-admission.js';
 
 type Create = (encryption: Encryption) => Promise<Pick<Conversation, 'id'>>;
 

@@ -1,8 +1,7 @@
 import { useEffect } from 'react';
 import type { EncryptedMember } from '../../../../src/client/encryption/encryption.js';
 import { useSession } from '../../session/session-context.js';
-import { sharedList, useLiveList } from '../../session/use-live-list.js';
-import type { ListSource, ShownList } from '../../session/use-live-list.js';
+import { sharedList, useLiveList, type ListSource, type ShownList } from '../../session/use-live-list.js';
 import { asClientError } from '../encryption-failure.js';
 import { encryptionOf } from '../encryption-of.js';
 

@@ -18,8 +18,7 @@ import { StatusProblem } from '../status-problem.js';
 import { useEncryptionStatus } from '../use-encryption.js';
 import { ApproveDialog } from './approve-dialog.js';
 import { deviceDetails } from './device-details.js';
-import { NewKeyDialog } from './new-key-dialog.js';
-import type { NewKeyQuestion } from './new-key-dialog.js';
+import { NewKeyDialog, type NewKeyQuestion } from './new-key-dialog.js';
 import { useKeyAction } from './use-key-action.js';
 
 /** The settings of somebody who has set up encryption. */

@@ -1,5 +1,4 @@
-import { useEffect, useEffectEvent, useState } from 'react';
-import type { ReactNode } from 'react';
+import { useEffect, useEffectEvent, useState, type ReactNode } from 'react';
 import { ManualLink } from '../../contact-methods/manual-link.js';
 import { t } from '../../i18n/translate.js';
 import { useSession } from '../../session/session-context.js';

@@ -1,5 +1,4 @@
-import { useState } from 'react';
-import type { SubmitEvent } from 'react';
+import { useState, type SubmitEvent } from 'react';
 import type { EncryptionStatus } from '../../../../src/client/encryption/encryption.js';
 import { t } from '../../i18n/translate.js';
 import { useSession } from '../../session/session-context.js';

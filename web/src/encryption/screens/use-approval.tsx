@@ -1,5 +1,4 @@
-import { useEffect, useRef, useState } from 'react';
-import type { ReactNode } from 'react';
+import { useEffect, useRef, useState, type ReactNode } from 'react';
 import type { CompareEmoji, ComparedEmoji } from '../../../../src/client/encryption/approval.js';
 import type { Encryption } from '../../../../src/client/encryption/encryption.js';
 import { t } from '../../i18n/translate.js';

@@ -1,8 +1,7 @@
 import { useEffect, useRef } from 'react';
 import type { Encryption } from '../../../../src/client/encryption/encryption.js';
 import { useSession } from '../../session/session-context.js';
-import { useAction } from '../../ui/feedback/use-action.js';
-import type { Action } from '../../ui/feedback/use-action.js';
+import { useAction, type Action } from '../../ui/feedback/use-action.js';
 import { asClientError, reportFailure } from '../encryption-failure.js';
 import { showRecoveryKey } from '../new-recovery-key.js';
 import { encryptionOf } from '../encryption-of.js';

@@ -1,5 +1,4 @@
-import { maxLevel } from '../../../../src/model/content/file-kind.js';
-import type { Voice } from '../../../../src/model/content/file-kind.js';
+import { maxLevel, type Voice } from '../../../../src/model/content/file-kind.js';
 
 const barCount = 36;
 

@@ -1,10 +1,8 @@
 import { isEncryptedFile } from '../../../../src/client/files/file-client.js';
 import { t } from '../../i18n/translate.js';
-import { useCallback, useEffect, useRef, useState } from 'react';
-import type { RefObject } from 'react';
+import { useCallback, useEffect, useRef, useState, type RefObject } from 'react';
 import { ClientError } from '../../../../src/client/client-error.js';
-import type { FileInMessage } from '../transfer/file-source.js';
-import { loadWhole } from '../transfer/file-source.js';
+import { loadWhole, type FileInMessage } from '../transfer/file-source.js';
 import { useBlobUrl } from '../transfer/use-blob-url.js';
 import { useFileClient } from '../transfer/use-file-client.js';
 

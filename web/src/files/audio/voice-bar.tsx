@@ -9,8 +9,7 @@ import { t } from '../../i18n/translate.js';
 import { isGone } from '../transfer/file-source.js';
 import { durationText } from '../../ui/time/duration-text.js';
 import styles from './voice-bar.module.css';
-import { heardVoice, stopHeardVoice } from './voice-playback.js';
-import type { VoiceOrigin, VoicePlayback } from './voice-playback.js';
+import { heardVoice, stopHeardVoice, type VoiceOrigin, type VoicePlayback } from './voice-playback.js';
 
 /** Shows the voice message that plays on outside of its conversation, and stops it when it may no longer be heard. */
 export function VoiceBar() {

@@ -3,10 +3,15 @@ import { numberText } from '../../i18n/language.js';
 import { t } from '../../i18n/translate.js';
 import { PauseIcon, PlayIcon } from '../../ui/icons/icons.js';
 import { durationText } from '../../ui/time/duration-text.js';
-import { VoicePlayback, heardVoice, nextSpeed, voiceSpeed } from './voice-playback.js';
-import type { LoadVoice, VoiceOrigin } from './voice-playback.js';
-import { maxLevel } from '../../../../src/model/content/file-kind.js';
-import type { Voice } from '../../../../src/model/content/file-kind.js';
+import {
+  VoicePlayback,
+  heardVoice,
+  nextSpeed,
+  voiceSpeed,
+  type LoadVoice,
+  type VoiceOrigin,
+} from './voice-playback.js';
+import { maxLevel, type Voice } from '../../../../src/model/content/file-kind.js';
 import styles from './voice-player.module.css';
 import { Waveform } from './waveform.js';
 

@@ -1,8 +1,6 @@
-import { useRef } from 'react';
-import type { KeyboardEvent, PointerEvent } from 'react';
+import { useRef, type KeyboardEvent, type PointerEvent } from 'react';
 import { t } from '../../i18n/translate.js';
-import { edges, moved } from './crop.js';
-import type { Edge, Frame } from './crop.js';
+import { edges, moved, type Edge, type Frame } from './crop.js';
 import styles from './crop-frame.module.css';
 
 type CropFrameProps = { readonly frame: Frame; readonly onChange: (frame: Frame) => void };

@@ -1,6 +1,5 @@
 import { canvasBlob } from '../pictures/canvas-blob.js';
-import { croppedPixels, turnedSize } from './crop.js';
-import type { Crop, Size } from './crop.js';
+import { croppedPixels, turnedSize, type Crop, type Size } from './crop.js';
 import { splitName } from '../file-types/file-name.js';
 
 /** Browsers give the size of a photo, and draw it, the way up that its camera has noted. */

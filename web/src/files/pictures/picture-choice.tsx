@@ -1,5 +1,4 @@
-import { useRef, useState } from 'react';
-import type { ReactNode } from 'react';
+import { useRef, useState, type ReactNode } from 'react';
 import { ClientError } from '../../../../src/client/client-error.js';
 import { systemRandom } from '../../../../src/client/async/random.js';
 import { Button } from '../../ui/controls/button.js';

@@ -1,7 +1,6 @@
 import { useRef, useState } from 'react';
 import { classes } from '../../ui/styles/classes.js';
-import { isOwnShown, previewFor } from '../transfer/file-source.js';
-import type { FileInMessage } from '../transfer/file-source.js';
+import { isOwnShown, previewFor, type FileInMessage } from '../transfer/file-source.js';
 import { t } from '../../i18n/translate.js';
 import styles from './picture.module.css';
 import { VideoFrame } from './video-frame.js';

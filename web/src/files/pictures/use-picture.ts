@@ -1,7 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { PreviewSize } from '../../../../src/client/files/file-transfer.js';
-import { hasNoPreview, isGone, takePicture } from '../transfer/file-source.js';
-import type { FileInMessage } from '../transfer/file-source.js';
+import { hasNoPreview, isGone, takePicture, type FileInMessage } from '../transfer/file-source.js';
 import { useFileClient } from '../transfer/use-file-client.js';
 
 export type PictureState = {

@@ -1,5 +1,4 @@
-import type { FileClient } from '../../../../src/client/files/file-client.js';
-import { isEncryptedFile } from '../../../../src/client/files/file-client.js';
+import { isEncryptedFile, type FileClient } from '../../../../src/client/files/file-client.js';
 import type { FilePlace, PreviewSize } from '../../../../src/client/files/file-transfer.js';
 import { ClientError, hasReason } from '../../../../src/client/client-error.js';
 import type { FileInfo } from '../../../../src/client/types.js';

@@ -1,5 +1,4 @@
-import { PersistedFiles } from '../../../../src/client/outbox/outbox-files.js';
-import type { OutboxFiles } from '../../../../src/client/outbox/outbox-files.js';
+import { PersistedFiles, type OutboxFiles } from '../../../../src/client/outbox/outbox-files.js';
 import type { ChatClient } from '../../../../src/client/chat-client.js';
 import { fileClientOf } from './file-client.js';
 import { PendingBlobs } from './pending-blobs.js';

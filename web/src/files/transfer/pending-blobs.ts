@@ -1,5 +1,4 @@
-import { openDB } from 'idb';
-import type { DBSchema, IDBPDatabase } from 'idb';
+import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
 import type { PersistedBlobs } from '../../../../src/client/outbox/outbox-files.js';
 import { inTime, isClosed, openDatabase } from '../../session/storage/database.js';
 import { OfflineCache } from '../../session/storage/offline-cache.js';

@@ -1,7 +1,5 @@
-import type { FileClient } from '../../../../src/client/files/file-client.js';
-import { isEncryptedFile } from '../../../../src/client/files/file-client.js';
-import { loadWhole, placeOf } from './file-source.js';
-import type { FileInMessage } from './file-source.js';
+import { isEncryptedFile, type FileClient } from '../../../../src/client/files/file-client.js';
+import { loadWhole, placeOf, type FileInMessage } from './file-source.js';
 
 /** Lets the browser download a file. It shows the progress, and can continue after an interruption. */
 export async function saveFile(calls: FileClient<Blob>, file: FileInMessage): Promise<void> {

@@ -2,8 +2,7 @@ import { systemRandom } from '../../../../src/client/async/random.js';
 import type { OpenSession } from '../../session/app.js';
 import { localStore } from '../../browser/page-storage.js';
 import { askBeforeLeaving } from '../../browser/ask-before-leaving.js';
-import { ChosenFiles } from './chosen-files.js';
-import type { ChosenFile } from './chosen-files.js';
+import { ChosenFiles, type ChosenFile } from './chosen-files.js';
 import { contents } from '../transfer/outbox-blobs.js';
 
 /** The chosen files. Each name consists of the account's id and that of the conversation's draft. */

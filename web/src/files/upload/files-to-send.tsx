@@ -6,8 +6,8 @@ import {
   useRef,
   useState,
   useSyncExternalStore,
+  type Ref,
 } from 'react';
-import type { Ref } from 'react';
 import { createPortal } from 'react-dom';
 import { draftName } from '../../session/drafts/draft-name.js';
 import { useSession } from '../../session/session-context.js';
@@ -20,8 +20,7 @@ import { ChosenTile } from './chosen-tile.js';
 import type { ComposerFiles, FileSources } from './composer-files.js';
 import styles from './files-to-send.module.css';
 import { contents } from '../transfer/outbox-blobs.js';
-import { useVoiceRecording } from './use-voice-recording.js';
-import type { Ending } from './use-voice-recording.js';
+import { useVoiceRecording, type Ending } from './use-voice-recording.js';
 import { VoiceRecorder } from './voice-recorder.js';
 
 type FilesToSendProps = {

@@ -6,8 +6,7 @@ import { t } from '../../i18n/translate.js';
 import { durationText } from '../../ui/time/duration-text.js';
 import type { Ending } from './use-voice-recording.js';
 import styles from './voice-recorder.module.css';
-import { maxVoiceSeconds } from '../audio/voice-recording.js';
-import type { VoiceRecording } from '../audio/voice-recording.js';
+import { maxVoiceSeconds, type VoiceRecording } from '../audio/voice-recording.js';
 import { Waveform } from '../audio/waveform.js';
 
 type VoiceRecorderProps = { readonly recording: VoiceRecording; readonly onEnd: (ending: Ending) => void };

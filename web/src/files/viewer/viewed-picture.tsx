@@ -1,12 +1,10 @@
-import { useState } from 'react';
-import type { RefObject } from 'react';
+import { useState, type RefObject } from 'react';
 import { isShownWhole } from '../file-types/file-kind.js';
 import type { FileInMessage } from '../transfer/file-source.js';
 import { usePicture } from '../pictures/use-picture.js';
 import { t } from '../../i18n/translate.js';
 import styles from './viewed-picture.module.css';
-import { ZoomedPicture } from './zoomed-picture.js';
-import type { ZoomKeys } from './zoomed-picture.js';
+import { ZoomedPicture, type ZoomKeys } from './zoomed-picture.js';
 
 type ViewedPictureProps = {
   readonly picture: FileInMessage;

@@ -1,6 +1,5 @@
 import { Dialog } from 'radix-ui';
-import { useMemo, useRef, useState } from 'react';
-import type { KeyboardEvent, ReactNode } from 'react';
+import { useMemo, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
 import { fileTitle } from '../../../../src/client/display-text/files-text.js';
 import { fileTitles, t } from '../../i18n/translate.js';
 import { BackIcon, CloseIcon, DownloadIcon, MessageIcon } from '../../ui/icons/icons.js';

@@ -1,8 +1,14 @@
-import { useEffect, useEffectEvent, useImperativeHandle, useRef, useState } from 'react';
-import type { PointerEvent, RefObject } from 'react';
+import {
+  useEffect,
+  useEffectEvent,
+  useImperativeHandle,
+  useRef,
+  useState,
+  type PointerEvent,
+  type RefObject,
+} from 'react';
 import { classes } from '../../ui/styles/classes.js';
-import { whole, within, zoomBy } from './zoom.js';
-import type { Point, Zoom } from './zoom.js';
+import { whole, within, zoomBy, type Point, type Zoom } from './zoom.js';
 import styles from './zoomed-picture.module.css';
 
 export type ZoomKeys = { readonly by: (factor: number) => void; readonly reset: () => void };

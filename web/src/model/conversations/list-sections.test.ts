@@ -3,8 +3,7 @@ import type { ListedConversation } from '../../../../src/client/conversations/co
 import { countedUnread } from '../../../../src/client/notifications/notification-level.js';
 import { Alphabet } from './alphabet.js';
 import { groupName } from './group-chat.js';
-import { listSections } from './list-sections.js';
-import type { Arrangement } from './list-sections.js';
+import { listSections, type Arrangement } from './list-sections.js';
 import { badgeCount } from './listed.js';
 
 const group = { memberCount: 50, mentionCount: 0 };

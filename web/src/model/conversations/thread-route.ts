@@ -1,5 +1,4 @@
-import { isList, parseRoute } from '../../navigation/route.js';
-import type { ConversationRoute, Route } from '../../navigation/route.js';
+import { isList, parseRoute, type ConversationRoute, type Route } from '../../navigation/route.js';
 
 /** The id of the conversation in the main pane. */
 let openId: string | undefined;

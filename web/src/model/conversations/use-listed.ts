@@ -1,7 +1,6 @@
 import { useSyncExternalStore } from 'react';
 import { useSession } from '../../session/session-context.js';
-import { ListView } from './list-view.js';
-import type { ListState } from './list-view.js';
+import { ListView, type ListState } from './list-view.js';
 
 /** The state of the list of conversations, and the view that changes it. */
 export function useListed(): ListState & { readonly view: ListView } {

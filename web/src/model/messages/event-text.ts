@@ -1,6 +1,5 @@
 import { groupEventText, joinedOrLeftText } from '../../../../src/client/display-text/group-event-text.js';
-import { withNames } from '../../../../src/client/display-text/people-text.js';
-import type { NameOf } from '../../../../src/client/display-text/people-text.js';
+import { withNames, type NameOf } from '../../../../src/client/display-text/people-text.js';
 import type { GroupEvent, Member, Message } from '../../../../src/client/types.js';
 
 type Sentence = {

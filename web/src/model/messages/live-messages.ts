@@ -1,7 +1,6 @@
 import { Observable } from '../../../../src/client/async/observable.js';
 import { ClientError } from '../../../../src/client/client-error.js';
-import { withChanges } from '../../../../src/client/outbox/outbox-change.js';
-import type { MessageChange } from '../../../../src/client/outbox/outbox-change.js';
+import { withChanges, type MessageChange } from '../../../../src/client/outbox/outbox-change.js';
 import { asDeleted, withMarks, withoutSender } from '../../../../src/client/rules/message-changes.js';
 import type { ChatEvent, Message } from '../../../../src/client/types.js';
 

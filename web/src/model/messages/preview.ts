@@ -1,8 +1,13 @@
 import { isEncryptedDirect } from '../../../../src/model/content/encryption.js';
 import { eventText } from './event-text.js';
-import { botMark, isBot, unmarked } from '../../../../src/client/display-text/people-text.js';
+import {
+  botMark,
+  isBot,
+  unmarked,
+  type NameOf,
+  type Person,
+} from '../../../../src/client/display-text/people-text.js';
 import { mentionText } from '../../../../src/client/display-text/mention-text.js';
-import type { NameOf, Person } from '../../../../src/client/display-text/people-text.js';
 import type { ListedConversation } from '../../../../src/client/conversations/conversation-list.js';
 import { isTakenFrom } from '../../../../src/client/rules/text-validation.js';
 import type { Message } from '../../../../src/client/types.js';

@@ -4,8 +4,7 @@ import { threadKey } from '../../../../src/client/rules/thread-key.js';
 import type { Message } from '../../../../src/client/types.js';
 import type { OpenSession } from '../../session/app.js';
 import { useDeletions, useSession } from '../../session/session-context.js';
-import { LiveMessages } from './live-messages.js';
-import type { LiveMessage } from './live-messages.js';
+import { LiveMessages, type LiveMessage } from './live-messages.js';
 
 export type ShownMessages = {
   readonly messages: readonly Message[];

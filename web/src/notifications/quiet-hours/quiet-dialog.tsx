@@ -1,5 +1,4 @@
-import { useState } from 'react';
-import type { SubmitEvent } from 'react';
+import { useState, type SubmitEvent } from 'react';
 import { nextMorning } from '../../../../src/client/input/next-morning.js';
 import { serverClock } from '../../../../src/client/transport/server-clock.js';
 import { fieldValue, timeOfField } from '../../../../src/platform/time/device-clock.js';

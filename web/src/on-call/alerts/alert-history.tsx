@@ -1,7 +1,10 @@
 import { useMemo, useState } from 'react';
 import type { ChatClient } from '../../../../src/client/chat-client.js';
-import { UrgentClient } from '../../../../src/client/rpc/urgent-client.js';
-import type { AlertHistoryPage, AlertStatistics } from '../../../../src/client/rpc/urgent-client.js';
+import {
+  UrgentClient,
+  type AlertHistoryPage,
+  type AlertStatistics,
+} from '../../../../src/client/rpc/urgent-client.js';
 import { serverClock } from '../../../../src/client/transport/server-clock.js';
 import { locale } from '../../i18n/language.js';
 import { t } from '../../i18n/translate.js';

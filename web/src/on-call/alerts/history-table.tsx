@@ -1,5 +1,8 @@
-import { firstAcknowledgement, urgentTag } from '../../../../src/client/rpc/urgent-client.js';
-import type { UrgentAlert } from '../../../../src/client/rpc/urgent-client.js';
+import {
+  firstAcknowledgement,
+  urgentTag,
+  type UrgentAlert,
+} from '../../../../src/client/rpc/urgent-client.js';
 import { t } from '../../i18n/translate.js';
 import { urgentLook } from '../../model/messages/urgent-badge.js';
 import { urgentOf } from '../../model/messages/use-urgent.js';

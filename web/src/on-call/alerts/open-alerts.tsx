@@ -1,26 +1,27 @@
 import { useId, useState } from 'react';
 import type { ChatClient } from '../../../../src/client/chat-client.js';
-import { UrgentClient, urgentTag } from '../../../../src/client/rpc/urgent-client.js';
-import type { UnresolvedAlerts, UrgentAlert } from '../../../../src/client/rpc/urgent-client.js';
+import {
+  UrgentClient,
+  urgentTag,
+  type UnresolvedAlerts,
+  type UrgentAlert,
+} from '../../../../src/client/rpc/urgent-client.js';
 import { serverClock } from '../../../../src/client/transport/server-clock.js';
 import type { Message } from '../../../../src/client/types.js';
 import { AlertButtons } from '../../conversation/urgent/alert-buttons.js';
 import { fewNames } from '../../conversation/urgent/few-names.js';
 import { HandOverDialog } from '../../conversation/urgent/hand-over-dialog.js';
 import { t } from '../../i18n/translate.js';
-import { urgentLook } from '../../model/messages/urgent-badge.js';
-import type { UrgentTone } from '../../model/messages/urgent-badge.js';
+import { urgentLook, type UrgentTone } from '../../model/messages/urgent-badge.js';
 import { urgentOf } from '../../model/messages/use-urgent.js';
 import { formatRoute } from '../../navigation/route.js';
 import { useChat, usePeople, useSession } from '../../session/session-context.js';
 import { Notice } from '../../ui/feedback/notice.js';
-import { useAction } from '../../ui/feedback/use-action.js';
-import type { Action } from '../../ui/feedback/use-action.js';
+import { useAction, type Action } from '../../ui/feedback/use-action.js';
 import { CheckIcon } from '../../ui/icons/icons.js';
 import { EmptyState } from '../../ui/layout/empty-state.js';
 import { Section } from '../../ui/layout/section.js';
-import { StatusRow, StatusRows } from '../../ui/layout/status-row.js';
-import type { StatusTone } from '../../ui/layout/status-row.js';
+import { StatusRow, StatusRows, type StatusTone } from '../../ui/layout/status-row.js';
 import { isolated } from '../../ui/text/bidi-isolate.js';
 import { comingTime } from '../../ui/time/long-times.js';
 import { Timestamp } from '../../ui/time/timestamp.js';

@@ -3,8 +3,7 @@ import type { ChatEvent } from '../../../../src/client/types.js';
 import type { ChatClient } from '../../../../src/client/chat-client.js';
 import { t } from '../../i18n/translate.js';
 import { useChat } from '../../session/session-context.js';
-import { useLiveList } from '../../session/use-live-list.js';
-import type { ListSource } from '../../session/use-live-list.js';
+import { useLiveList, type ListSource } from '../../session/use-live-list.js';
 import { usePolling } from '../../session/use-polling.js';
 
 /** Milliseconds between loads without an event: alerts also age, and channels are joined and archived. */

@@ -1,8 +1,10 @@
 import { useState } from 'react';
 import type { ChatClient } from '../../../../src/client/chat-client.js';
 import { manualUrl } from '../../../../src/client/display-text/manual-links.js';
-import { EscalationPathClient } from '../../../../src/client/integrations/escalation-path-client.js';
-import type { PagingOverview } from '../../../../src/client/integrations/escalation-path-client.js';
+import {
+  EscalationPathClient,
+  type PagingOverview,
+} from '../../../../src/client/integrations/escalation-path-client.js';
 import { EscalationDialog } from '../../conversation/urgent/escalation-dialog.js';
 import { t } from '../../i18n/translate.js';
 import { useChannels } from '../../maintenance/channel-field.js';
@@ -18,8 +20,7 @@ import { isolated } from '../../ui/text/bidi-isolate.js';
 import { ChannelDialog } from './channel-dialog.js';
 import { PathCard } from './path-card.js';
 import { methodsText } from './path-text.js';
-import { ProblemList } from './problem-list.js';
-import type { Problem } from './problem-list.js';
+import { ProblemList, type Problem } from './problem-list.js';
 import { fixAt } from './problems.js';
 import { SetupOffer } from './setup-offer.js';
 import { SharedPolicies } from './shared-policies.js';

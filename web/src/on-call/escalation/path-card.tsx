@@ -10,8 +10,7 @@ import styles from './escalation.module.css';
 import { PathChain } from './path-chain.js';
 import { verdictText } from './path-text.js';
 import { ProblemList } from './problem-list.js';
-import { problemsOf } from './problems.js';
-import type { Reader } from './problems.js';
+import { problemsOf, type Reader } from './problems.js';
 import { hasBrokenLink, verdictOf } from './verdict.js';
 
 type PathCardProps = {

@@ -1,7 +1,6 @@
 import { useState } from 'react';
 import type { ChatClient } from '../../../../src/client/chat-client.js';
-import { UrgentClient } from '../../../../src/client/rpc/urgent-client.js';
-import type { SharedPolicy } from '../../../../src/client/rpc/urgent-client.js';
+import { UrgentClient, type SharedPolicy } from '../../../../src/client/rpc/urgent-client.js';
 import { RulesSummary } from '../../conversation/urgent/rules-summary.js';
 import { t } from '../../i18n/translate.js';
 import { LoadProblem } from '../../maintenance/load-problem.js';

@@ -1,10 +1,8 @@
 import { useState } from 'react';
-import { UrgentClient, defaultPolicy } from '../../../../src/client/rpc/urgent-client.js';
-import type { SharedPolicy } from '../../../../src/client/rpc/urgent-client.js';
+import { UrgentClient, defaultPolicy, type SharedPolicy } from '../../../../src/client/rpc/urgent-client.js';
 import styles from '../../conversation/urgent/escalation-dialog.module.css';
 import { RulesFields } from '../../conversation/urgent/rules-fields.js';
-import { nextDraft, rulesDraftOf, rulesOf } from '../../conversation/urgent/step-draft.js';
-import type { RulesDraft } from '../../conversation/urgent/step-draft.js';
+import { nextDraft, rulesDraftOf, rulesOf, type RulesDraft } from '../../conversation/urgent/step-draft.js';
 import { t } from '../../i18n/translate.js';
 import { PeopleField } from '../../people/people-field.js';
 import { useSession } from '../../session/session-context.js';

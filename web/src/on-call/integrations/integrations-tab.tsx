@@ -1,7 +1,9 @@
 import { useState } from 'react';
 import type { ChatClient } from '../../../../src/client/chat-client.js';
-import { IntegrationClient } from '../../../../src/client/integrations/integration-client.js';
-import type { CreatedIntegration } from '../../../../src/client/integrations/integration-client.js';
+import {
+  IntegrationClient,
+  type CreatedIntegration,
+} from '../../../../src/client/integrations/integration-client.js';
 import { LoadProblem } from '../../maintenance/load-problem.js';
 import { go } from '../../navigation/route.js';
 import { usePolledData } from '../../session/use-polled-data.js';

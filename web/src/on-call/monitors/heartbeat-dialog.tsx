@@ -1,6 +1,10 @@
 import { useState } from 'react';
-import { heartbeatLimits, heartbeatNamePattern } from '../../../../src/client/rpc/monitor-client.js';
-import type { CreatedHeartbeat, HeartbeatMonitor } from '../../../../src/client/rpc/monitor-client.js';
+import {
+  heartbeatLimits,
+  heartbeatNamePattern,
+  type CreatedHeartbeat,
+  type HeartbeatMonitor,
+} from '../../../../src/client/rpc/monitor-client.js';
 import type { Conversation } from '../../../../src/client/types.js';
 import { unitSeconds } from '../../../../src/platform/time/time-units.js';
 import { t } from '../../i18n/translate.js';

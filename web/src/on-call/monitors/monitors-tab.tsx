@@ -20,8 +20,7 @@ import { StatusRows } from '../../ui/layout/status-row.js';
 import { isolated } from '../../ui/text/bidi-isolate.js';
 import { ConfirmDialog } from '../../ui/layout/confirm-dialog.js';
 import { HeartbeatDialog } from './heartbeat-dialog.js';
-import { HeartbeatRow } from './heartbeat-row.js';
-import type { HeartbeatAction } from './heartbeat-row.js';
+import { HeartbeatRow, type HeartbeatAction } from './heartbeat-row.js';
 import { worstFirst } from './heartbeat-status.js';
 import { UrlDialog } from './url-dialog.js';
 

@@ -1,6 +1,5 @@
 import { useId } from 'react';
-import { unitSeconds, timeUnits } from '../../../../src/platform/time/time-units.js';
-import type { TimeUnit } from '../../../../src/platform/time/time-units.js';
+import { unitSeconds, timeUnits, type TimeUnit } from '../../../../src/platform/time/time-units.js';
 import { t } from '../../i18n/translate.js';
 import { inLargestUnit } from '../../maintenance/time-text.js';
 import fields from '../../ui/controls/text-field.module.css';

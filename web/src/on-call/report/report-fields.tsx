@@ -5,8 +5,7 @@ import { SelectField } from '../../ui/controls/select-field.js';
 import { TextField } from '../../ui/controls/text-field.js';
 import { ZoneField } from '../../ui/controls/zone-field.js';
 import { isolated } from '../../ui/text/bidi-isolate.js';
-import { daysIn, periods } from './report-choices.js';
-import type { Period, ReportChoices } from './report-choices.js';
+import { daysIn, periods, type Period, type ReportChoices } from './report-choices.js';
 import { workingWeekText, workingWeeks } from './report-text.js';
 import styles from './report.module.css';
 

@@ -1,6 +1,8 @@
 import { useCallback, useEffect, useState } from 'react';
-import { OnCallReportClient } from '../../../../src/client/on-call-report/on-call-report-client.js';
-import type { OnCallReport } from '../../../../src/client/on-call-report/on-call-report-client.js';
+import {
+  OnCallReportClient,
+  type OnCallReport,
+} from '../../../../src/client/on-call-report/on-call-report-client.js';
 import { reportCsv } from '../../../../src/client/on-call-report/report-csv.js';
 import { serverClock } from '../../../../src/client/transport/server-clock.js';
 import { emptySplit, weekParts } from '../../../../src/model/content/on-call-report.js';

@@ -1,6 +1,5 @@
 import { useId } from 'react';
-import { sumOf, totalOf, weekParts } from '../../../../src/model/content/on-call-report.js';
-import type { Split } from '../../../../src/model/content/on-call-report.js';
+import { sumOf, totalOf, weekParts, type Split } from '../../../../src/model/content/on-call-report.js';
 import { t } from '../../i18n/translate.js';
 import { Avatar } from '../../people/avatar.js';
 import styles from './report.module.css';

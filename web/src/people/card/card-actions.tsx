@@ -19,8 +19,7 @@ import {
   PeopleIcon,
   PhoneIcon,
 } from '../../ui/icons/icons.js';
-import { Menu } from '../../ui/menus/menu.js';
-import type { MenuItem } from '../../ui/menus/menu.js';
+import { Menu, type MenuItem } from '../../ui/menus/menu.js';
 import { openStatusDialog } from '../status/open-status-dialog.js';
 import styles from './profile-card.module.css';
 import type { Person } from './use-person.js';

@@ -1,6 +1,5 @@
 import { Popover } from 'radix-ui';
-import { useEffect, useMemo, useRef, useState } from 'react';
-import type { ComponentType } from 'react';
+import { useEffect, useMemo, useRef, useState, type ComponentType } from 'react';
 import { t } from '../../i18n/translate.js';
 import { useBackToClose } from '../../navigation/history.js';
 import { useLeaving } from '../../navigation/use-leaving.js';

@@ -1,5 +1,4 @@
-import { useEffect, useSyncExternalStore } from 'react';
-import type { ReactNode } from 'react';
+import { useEffect, useSyncExternalStore, type ReactNode } from 'react';
 import { isBot, unmarked } from '../../../../src/client/display-text/people-text.js';
 import { serverClock } from '../../../../src/client/transport/server-clock.js';
 import { minute } from '../../../../src/platform/time/durations.js';

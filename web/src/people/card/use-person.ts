@@ -1,7 +1,6 @@
 import { useCallback } from 'react';
 import { hasReason } from '../../../../src/client/client-error.js';
-import { TeamClient } from '../../../../src/client/rpc/team-client.js';
-import type { TeamSummary } from '../../../../src/client/rpc/team-client.js';
+import { TeamClient, type TeamSummary } from '../../../../src/client/rpc/team-client.js';
 import type { Profile } from '../../../../src/client/types.js';
 import { usePeople, useSession } from '../../session/session-context.js';
 import { useLoaded } from '../../ui/feedback/use-loaded.js';

@@ -1,5 +1,4 @@
-import { useId, useState } from 'react';
-import type { ComponentType, SubmitEvent } from 'react';
+import { useId, useState, type ComponentType, type SubmitEvent } from 'react';
 import { maxStatus } from '../../../../src/client/rules/limits.js';
 import { serverClock } from '../../../../src/client/transport/server-clock.js';
 import { fieldValue } from '../../../../src/platform/time/device-clock.js';
@@ -14,8 +13,7 @@ import { Dialog } from '../../ui/layout/dialog.js';
 import check from '../../ui/styles/check.module.css';
 import form from '../../ui/styles/form.module.css';
 import styles from './status-dialog.module.css';
-import { endOf, expiries } from './status-expiry.js';
-import type { Expiry } from './status-expiry.js';
+import { endOf, expiries, type Expiry } from './status-expiry.js';
 import { StatusField } from './status-field.js';
 import { joinStatus, splitStatus } from './status-text.js';
 

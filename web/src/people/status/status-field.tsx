@@ -1,6 +1,5 @@
 import { Popover } from 'radix-ui';
-import { useEffect, useRef, useState } from 'react';
-import type { ComponentType } from 'react';
+import { useEffect, useRef, useState, type ComponentType } from 'react';
 import { t } from '../../i18n/translate.js';
 import { IconButton } from '../../ui/controls/icon-button.js';
 import fields from '../../ui/controls/text-field.module.css';
@@ -8,8 +7,7 @@ import { SmileIcon } from '../../ui/icons/icons.js';
 import { hasKeys } from '../../ui/input/focus.js';
 import { classes } from '../../ui/styles/classes.js';
 import styles from './status-dialog.module.css';
-import { splitStatus } from './status-text.js';
-import type { StatusParts } from './status-text.js';
+import { splitStatus, type StatusParts } from './status-text.js';
 
 type StatusFieldProps = {
   readonly value: StatusParts;

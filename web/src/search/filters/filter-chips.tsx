@@ -1,7 +1,5 @@
-import { Fragment, useEffect, useEffectEvent } from 'react';
-import type { ReactNode } from 'react';
-import { parseSearch } from '../../../../src/client/input/search-query.js';
-import type { SearchNode } from '../../../../src/client/input/search-query.js';
+import { Fragment, useEffect, useEffectEvent, type ReactNode } from 'react';
+import { parseSearch, type SearchNode } from '../../../../src/client/input/search-query.js';
 import { deviceClock } from '../../../../src/platform/time/device-clock.js';
 import { useChat, usePeople } from '../../session/session-context.js';
 import { CloseIcon } from '../../ui/icons/icons.js';

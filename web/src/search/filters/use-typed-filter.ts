@@ -1,6 +1,5 @@
 import { useLayoutEffect, useRef, useState } from 'react';
-import { begunFilter, withoutFilters } from './filters.js';
-import type { BegunFilter } from './filters.js';
+import { begunFilter, withoutFilters, type BegunFilter } from './filters.js';
 import { searchField } from './search-field.js';
 import type { TypedSearch } from './typed-search.js';
 

@@ -10,8 +10,7 @@ import { FileIcon, HashIcon, LockIcon, PersonIcon, ThreadIcon } from '../../ui/i
 import { usePeople, useSession } from '../../session/session-context.js';
 import { fileTitles, t } from '../../i18n/translate.js';
 import { classes } from '../../ui/styles/classes.js';
-import { formatRoute } from '../../navigation/route.js';
-import type { Route } from '../../navigation/route.js';
+import { formatRoute, type Route } from '../../navigation/route.js';
 import { briefTime } from '../../ui/time/times.js';
 import { Timestamp } from '../../ui/time/timestamp.js';
 import { plainExcerpt } from './plain-excerpt.js';

@@ -1,5 +1,4 @@
-import { useEffect } from 'react';
-import type { RefObject } from 'react';
+import { useEffect, type RefObject } from 'react';
 import type { SearchHit } from '../../../../src/client/types.js';
 import { foundPattern } from './found-pattern.js';
 

@@ -2,8 +2,7 @@ import { useEffect, useState, useSyncExternalStore } from 'react';
 import { SearchClient } from '../../../../src/client/rpc/search-client.js';
 import { useChat, useSession } from '../../session/session-context.js';
 import { useOnlyJoined } from '../filters/only-joined.js';
-import { MessageSearch, noMessages } from './message-search.js';
-import type { FoundMessages } from './message-search.js';
+import { MessageSearch, noMessages, type FoundMessages } from './message-search.js';
 
 /** Milliseconds to wait after the last key. */
 const pause = 120;

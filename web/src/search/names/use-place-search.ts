@@ -1,13 +1,11 @@
 import type { Profile } from '../../../../src/client/types.js';
 import { useOpenGroups } from '../../groups/use-found-groups.js';
 import { bareName } from '../../people/name-search.js';
-import { usePeopleSearch } from '../../people/use-name-search.js';
-import type { Search } from '../../people/use-name-search.js';
+import { usePeopleSearch, type Search } from '../../people/use-name-search.js';
 import { useChat, usePeople, useSession } from '../../session/session-context.js';
 import { useDirectory } from './directory.js';
 import { nameScorer } from './name-score.js';
-import { placeOfConversation, placeOfGroup, placeOfPerson } from './places.js';
-import type { Place } from './places.js';
+import { placeOfConversation, placeOfGroup, placeOfPerson, type Place } from './places.js';
 
 export type FoundPlace = Place & { readonly score: number };
 

@@ -10,11 +10,9 @@ import { scores } from '../names/name-score.js';
 import { usePlaceSearch } from '../names/use-place-search.js';
 import { t } from '../../i18n/translate.js';
 import styles from './people-results.module.css';
-import { encryptedResult, groupResult, personResult, ResultLink } from './result.js';
-import type { Result } from './result.js';
+import { encryptedResult, groupResult, personResult, ResultLink, type Result } from './result.js';
 import { useSuggested } from './use-suggested.js';
-import { useMoreNearEnd } from '../../people/use-name-search.js';
-import type { Search } from '../../people/use-name-search.js';
+import { useMoreNearEnd, type Search } from '../../people/use-name-search.js';
 
 const rowHeight = 46;
 

@@ -4,8 +4,7 @@ import { isWith } from '../../../../src/client/rules/conversation-names.js';
 import { serverClock } from '../../../../src/client/transport/server-clock.js';
 import type { Profile } from '../../../../src/client/types.js';
 import { useChat, useSession } from '../../session/session-context.js';
-import { suggested } from './suggested.js';
-import type { Mate, Suggested } from './suggested.js';
+import { suggested, type Mate, type Suggested } from './suggested.js';
 
 /** Number of latest groups whose members are suggested, and of members of each. */
 const most = { groups: 3, members: 50 };

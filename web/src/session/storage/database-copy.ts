@@ -1,6 +1,5 @@
 import type { CopyStore } from '../../../../src/client/offline-copy/copy-store.js';
-import { copyKeys, copyPrefix } from './offline-cache.js';
-import type { OfflineCache } from './offline-cache.js';
+import { copyKeys, copyPrefix, type OfflineCache } from './offline-cache.js';
 import { seal, unseal } from './sealed-text.js';
 
 /** Has the current writer as its `version`. It is erased with the copy, so that no tab writes on after a logout. */

@@ -1,6 +1,9 @@
 import type { IDBPObjectStore } from 'idb';
-import { isFiledAsChange } from '../../../../src/client/outbox/outbox-storage.js';
-import type { OutboxRecord, OutboxStorage } from '../../../../src/client/outbox/outbox-storage.js';
+import {
+  isFiledAsChange,
+  type OutboxRecord,
+  type OutboxStorage,
+} from '../../../../src/client/outbox/outbox-storage.js';
 import { isEncrypted } from '../../../../src/model/content/encryption.js';
 import type { HoldfastDatabase, HoldfastSchema } from './database.js';
 

@@ -1,10 +1,8 @@
-import { openDB } from 'idb';
-import type { DBSchema, IDBPDatabase } from 'idb';
+import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
 import type { SentKey, SentRecord, SentStorage } from '../../../../src/client/rewind/sent-storage.js';
 import { isEncrypted } from '../../../../src/model/content/encryption.js';
 import { inTime } from './database.js';
-import { seal, unseal } from './sealed-text.js';
-import type { SealedText } from './sealed-text.js';
+import { seal, unseal, type SealedText } from './sealed-text.js';
 
 type StoredKey = [
   accountId: string,

@@ -1,5 +1,4 @@
-import { openDB } from 'idb';
-import type { DBSchema, IDBPDatabase } from 'idb';
+import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
 import type { OutboxRecord } from '../../../../src/client/outbox/outbox-storage.js';
 import type { SealedText } from './sealed-text.js';
 

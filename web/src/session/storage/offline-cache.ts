@@ -1,9 +1,7 @@
-import { openDB } from 'idb';
-import type { DBSchema, IDBPDatabase, IDBPTransaction } from 'idb';
+import { openDB, type DBSchema, type IDBPDatabase, type IDBPTransaction } from 'idb';
 import type { CacheStore } from '../../../../src/client/cache/cached-chat.js';
 import { inTime, isClosed } from './database.js';
-import { seal, unseal } from './sealed-text.js';
-import type { SealedText } from './sealed-text.js';
+import { seal, unseal, type SealedText } from './sealed-text.js';
 
 /** Whose texts these are, and who has written them last. */
 type Holder = {

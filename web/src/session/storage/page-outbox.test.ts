@@ -1,7 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { describeOutboxStorage } from '../../../../src/client/contract/outbox-storage.js';
-import { MemoryOutboxStorage } from '../../../../src/client/outbox/outbox-storage.js';
-import type { OutboxRecord } from '../../../../src/client/outbox/outbox-storage.js';
+import { MemoryOutboxStorage, type OutboxRecord } from '../../../../src/client/outbox/outbox-storage.js';
 import { PageOutbox } from './page-outbox.js';
 
 /** A browser's, which may be full. */

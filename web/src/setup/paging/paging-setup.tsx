@@ -4,8 +4,14 @@ import { IntegrationClient } from '../../../../src/client/integrations/integrati
 import { useContacts } from '../../contact-methods/use-contacts.js';
 import { t } from '../../i18n/translate.js';
 import { useChannels } from '../../maintenance/channel-field.js';
-import { formatRoute, pagingSteps, readdress, useRoute } from '../../navigation/route.js';
-import type { PagingStep, SetupRoute } from '../../navigation/route.js';
+import {
+  formatRoute,
+  pagingSteps,
+  readdress,
+  useRoute,
+  type PagingStep,
+  type SetupRoute,
+} from '../../navigation/route.js';
 import { useChat, useSession } from '../../session/session-context.js';
 import { usePolledData } from '../../session/use-polled-data.js';
 import { Notice } from '../../ui/feedback/notice.js';

@@ -1,6 +1,8 @@
 import type { ChatClient } from '../../../../src/client/chat-client.js';
-import { IntegrationClient } from '../../../../src/client/integrations/integration-client.js';
-import type { Integration } from '../../../../src/client/integrations/integration-client.js';
+import {
+  IntegrationClient,
+  type Integration,
+} from '../../../../src/client/integrations/integration-client.js';
 import { OnCallClient } from '../../../../src/client/rpc/on-call-client.js';
 import { UrgentClient } from '../../../../src/client/rpc/urgent-client.js';
 import { serverClock } from '../../../../src/client/transport/server-clock.js';

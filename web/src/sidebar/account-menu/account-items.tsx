@@ -1,5 +1,4 @@
-import { useState } from 'react';
-import type { ReactElement } from 'react';
+import { useState, type ReactElement } from 'react';
 import { CustomEmojiDialog } from '../../conversation/custom-emoji/custom-emoji-dialog.js';
 import { RemindersDialog } from '../../conversation/reminders/reminders-dialog.js';
 import {
@@ -29,8 +28,7 @@ import { Standing, runsService, useStanding } from '../../session/service-role.j
 import { usePeople, useSession } from '../../session/session-context.js';
 import { useLiveList } from '../../session/use-live-list.js';
 import { hasKeys } from '../../ui/input/focus.js';
-import { Menu } from '../../ui/menus/menu.js';
-import type { MenuItem } from '../../ui/menus/menu.js';
+import { Menu, type MenuItem } from '../../ui/menus/menu.js';
 import { go } from '../../navigation/route.js';
 import { showToast } from '../../ui/feedback/toast.js';
 import { t } from '../../i18n/translate.js';

@@ -1,7 +1,5 @@
-import { SecurityClient } from '../../../../src/client/rpc/security-client.js';
-import type { Security } from '../../../../src/client/rpc/security-client.js';
-import { useLiveList } from '../../session/use-live-list.js';
-import type { ListSource } from '../../session/use-live-list.js';
+import { SecurityClient, type Security } from '../../../../src/client/rpc/security-client.js';
+import { useLiveList, type ListSource } from '../../session/use-live-list.js';
 import { formatRoute } from '../../navigation/route.js';
 import { shortDate } from '../../ui/time/times.js';
 import { t } from '../../i18n/translate.js';

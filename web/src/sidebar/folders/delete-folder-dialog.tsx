@@ -1,5 +1,4 @@
-import { FolderClient } from '../../../../src/client/folders/folder-client.js';
-import type { Folder } from '../../../../src/client/folders/folder-client.js';
+import { FolderClient, type Folder } from '../../../../src/client/folders/folder-client.js';
 import { t } from '../../i18n/translate.js';
 import { useSession } from '../../session/session-context.js';
 import { Button } from '../../ui/controls/button.js';

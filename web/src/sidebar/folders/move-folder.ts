@@ -1,6 +1,5 @@
 import { ClientError } from '../../../../src/client/client-error.js';
-import { FolderClient } from '../../../../src/client/folders/folder-client.js';
-import type { Folder } from '../../../../src/client/folders/folder-client.js';
+import { FolderClient, type Folder } from '../../../../src/client/folders/folder-client.js';
 import { t } from '../../i18n/translate.js';
 import { isCutOff } from '../../model/conversations/move-conversation.js';
 import type { OpenSession } from '../../session/app.js';

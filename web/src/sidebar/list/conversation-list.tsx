@@ -1,5 +1,12 @@
-import { useEffect, useLayoutEffect, useMemo, useRef } from 'react';
-import type { CSSProperties, KeyboardEvent, ReactNode } from 'react';
+import {
+  useEffect,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  type CSSProperties,
+  type KeyboardEvent,
+  type ReactNode,
+} from 'react';
 import { useTrouble } from '../../connection/connection-line.js';
 import { t } from '../../i18n/translate.js';
 import { standsOut } from '../../model/conversations/listed.js';

@@ -1,5 +1,4 @@
-import { homeOf } from '../../model/conversations/list-sections.js';
-import type { ListSection } from '../../model/conversations/list-sections.js';
+import { homeOf, type ListSection } from '../../model/conversations/list-sections.js';
 import type { ListItem } from './list-items.js';
 
 /** `side`: only for a folder, which takes the place of the folder in `section`. */

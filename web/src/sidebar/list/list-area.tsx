@@ -6,8 +6,7 @@ import { lazy } from '../../ui/lazy/lazy-component.js';
 import { useSections } from '../sections/use-sections.js';
 import { ConversationList } from './conversation-list.js';
 import { RoleWatcher } from './lazy.js';
-import { archiveItems, listItems } from './list-items.js';
-import type { Abilities } from './list-items.js';
+import { archiveItems, listItems, type Abilities } from './list-items.js';
 import { useListKeys } from './use-list-keys.js';
 import { useWholeList } from './use-whole-list.js';
 

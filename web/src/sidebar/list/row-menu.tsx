@@ -24,19 +24,16 @@ import {
   TrashIcon,
   UnreadIcon,
 } from '../../ui/icons/icons.js';
-import { Menu } from '../../ui/menus/menu.js';
-import type { MenuItem } from '../../ui/menus/menu.js';
+import { Menu, type MenuItem } from '../../ui/menus/menu.js';
 import { useRoute } from '../../navigation/route.js';
 import { attempt } from '../../ui/feedback/attempt.js';
 import { FolderNameDialog } from '../folders/folder-name-dialog.js';
 import { moveToSection } from '../sections/move-to-section.js';
 import { sectionName } from '../sections/section-name.js';
-import { homeOf } from '../../model/conversations/list-sections.js';
-import type { ListSection } from '../../model/conversations/list-sections.js';
+import { homeOf, type ListSection } from '../../model/conversations/list-sections.js';
 import { hasUnread, isMuted } from '../../model/conversations/listed.js';
 import { markRead } from '../../model/conversations/mark-read.js';
-import { onMenuRequest } from './menu-request.js';
-import type { MenuRequest } from './menu-request.js';
+import { onMenuRequest, type MenuRequest } from './menu-request.js';
 import { markUnread } from '../../model/conversations/mark-unread.js';
 import { moveConversation } from '../../model/conversations/move-conversation.js';
 import { muteConversation, unmuteConversation } from '../../notifications/mute-conversation.js';

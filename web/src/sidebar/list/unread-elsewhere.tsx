@@ -1,5 +1,4 @@
-import { useLayoutEffect, useRef } from 'react';
-import type { RefObject } from 'react';
+import { useLayoutEffect, useRef, type RefObject } from 'react';
 import { classes } from '../../ui/styles/classes.js';
 import { DownIcon } from '../../ui/icons/icons.js';
 import { t } from '../../i18n/translate.js';

@@ -1,10 +1,8 @@
-import { useState } from 'react';
-import type { DOMAttributes, DragEvent } from 'react';
+import { useState, type DOMAttributes, type DragEvent } from 'react';
 import { useTouch } from '../../browser/use-media.js';
 import type { ListSection } from '../../model/conversations/list-sections.js';
 import { useSession } from '../../session/session-context.js';
-import { dropTarget } from './drop-target.js';
-import type { DropTarget } from './drop-target.js';
+import { dropTarget, type DropTarget } from './drop-target.js';
 import { chunk } from './lazy.js';
 import type { ListItem } from './list-items.js';
 

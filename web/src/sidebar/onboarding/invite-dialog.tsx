@@ -12,8 +12,7 @@ import styles from '../../admin/fields.module.css';
 import { AddressForm } from '../../admin/invitations/address-form.js';
 import { MissingMail } from '../../admin/invitations/missing-mail.js';
 import { useInvitations } from '../../admin/invitations/use-invitations.js';
-import { LinkDialog } from '../../admin/link-dialog.js';
-import type { ShownLink } from '../../admin/link-dialog.js';
+import { LinkDialog, type ShownLink } from '../../admin/link-dialog.js';
 import { useAdmin } from '../../admin/use-admin.js';
 
 const ways = ['link', 'email'] as const;

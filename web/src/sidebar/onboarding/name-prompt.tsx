@@ -1,5 +1,4 @@
-import { useState } from 'react';
-import type { ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
 import { ProfileForm } from '../../settings/profile-form.js';
 import { localStore } from '../../browser/page-storage.js';
 import { arrivalGroup } from '../../model/conversations/arrival.js';

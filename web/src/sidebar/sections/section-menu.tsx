@@ -1,5 +1,4 @@
-import { useState } from 'react';
-import type { ReactElement } from 'react';
+import { useState, type ReactElement } from 'react';
 import { FolderClient } from '../../../../src/client/folders/folder-client.js';
 import { t } from '../../i18n/translate.js';
 import type { ListSection, SectionOptions } from '../../model/conversations/list-sections.js';
@@ -17,8 +16,7 @@ import {
   InboxIcon,
   TrashIcon,
 } from '../../ui/icons/icons.js';
-import { Menu } from '../../ui/menus/menu.js';
-import type { MenuItem } from '../../ui/menus/menu.js';
+import { Menu, type MenuItem } from '../../ui/menus/menu.js';
 import { DeleteFolderDialog } from '../folders/delete-folder-dialog.js';
 import { FolderNameDialog } from '../folders/folder-name-dialog.js';
 import { moveFolder } from '../folders/move-folder.js';

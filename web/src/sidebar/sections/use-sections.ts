@@ -10,8 +10,12 @@ import { locale } from '../../i18n/language.js';
 import { t } from '../../i18n/translate.js';
 import { Alphabet } from '../../model/conversations/alphabet.js';
 import { groupName } from '../../model/conversations/group-chat.js';
-import { listSections } from '../../model/conversations/list-sections.js';
-import type { ListSection, ListSections, SectionOptions } from '../../model/conversations/list-sections.js';
+import {
+  listSections,
+  type ListSection,
+  type ListSections,
+  type SectionOptions,
+} from '../../model/conversations/list-sections.js';
 import { isShown } from '../../model/conversations/routes.js';
 import { useListed } from '../../model/conversations/use-listed.js';
 import { useNow } from '../../model/conversations/use-now.js';

@@ -4,8 +4,7 @@ import { notificationLevel } from '../../../../src/client/notifications/notifica
 import { t } from '../../i18n/translate.js';
 import { standsOut } from '../../model/conversations/listed.js';
 import { useNow } from '../../model/conversations/use-now.js';
-import { formatRoute, useRoute } from '../../navigation/route.js';
-import type { Route } from '../../navigation/route.js';
+import { formatRoute, useRoute, type Route } from '../../navigation/route.js';
 import { useChat } from '../../session/session-context.js';
 import { ActivityIcon, BookmarkIcon, InboxIcon, OnCallIcon, ThreadIcon } from '../../ui/icons/icons.js';
 import { classes } from '../../ui/styles/classes.js';

@@ -1,5 +1,4 @@
-import { useId, useState } from 'react';
-import type { ComponentProps } from 'react';
+import { useId, useState, type ComponentProps } from 'react';
 import { EyeIcon } from '../icons/icons.js';
 import { IconButton } from './icon-button.js';
 import { t } from '../../i18n/translate.js';

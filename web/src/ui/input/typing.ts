@@ -1,5 +1,4 @@
-import { useEffect } from 'react';
-import type { RefObject } from 'react';
+import { useEffect, type RefObject } from 'react';
 import { isPointed, writingField } from './focus.js';
 
 export const isMac = /Mac|iPhone|iPad/.test(navigator.userAgent);

@@ -1,6 +1,5 @@
 import { Dialog as Primitive } from 'radix-ui';
-import { useState } from 'react';
-import type { ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
 import { IconButton } from '../controls/icon-button.js';
 import { CloseIcon } from '../icons/icons.js';
 import { useBackToClose } from '../../navigation/history.js';

@@ -1,5 +1,4 @@
-import { useId, useRef, useState } from 'react';
-import type { KeyboardEvent, ReactNode } from 'react';
+import { useId, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
 import { ChevronDownIcon, ChevronUpIcon } from '../icons/icons.js';
 import { classes } from '../styles/classes.js';
 import styles from './menu-page.module.css';

@@ -1,5 +1,4 @@
-import { useState } from 'react';
-import type { ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
 import { Button } from '../controls/button.js';
 import { t } from '../../i18n/translate.js';
 import choice from '../styles/choice.module.css';

@@ -1,5 +1,12 @@
-import { useCallback, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import type { CSSProperties, RefCallback } from 'react';
+import {
+  useCallback,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+  type CSSProperties,
+  type RefCallback,
+} from 'react';
 import { useTextScale } from '../styles/appearance.js';
 
 type Range = { readonly first: number; readonly last: number };

@@ -1,5 +1,4 @@
-import { Component, Suspense } from 'react';
-import type { ReactNode } from 'react';
+import { Component, Suspense, type ReactNode } from 'react';
 import { backOffDelay } from '../../../../src/platform/retry/back-off.js';
 import { Button } from '../controls/button.js';
 import { ChunkLoadError } from './lazy-component.js';

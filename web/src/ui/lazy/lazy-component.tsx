@@ -1,7 +1,5 @@
-import { use } from 'react';
-import type { ComponentType } from 'react';
-import { systemClock } from '../../../../src/client/async/clock.js';
-import type { Clock } from '../../../../src/client/async/clock.js';
+import { use, type ComponentType } from 'react';
+import { systemClock, type Clock } from '../../../../src/client/async/clock.js';
 
 /** A part of the page could not be loaded, for example because its node is down. */
 export class ChunkLoadError extends Error {

@@ -1,5 +1,4 @@
-import { useState } from 'react';
-import type { ComponentProps, ReactElement, ReactNode } from 'react';
+import { useState, type ComponentProps, type ReactElement, type ReactNode } from 'react';
 import { lazy } from '../lazy/lazy-component.js';
 import { LazyBoundary } from '../lazy/lazy-boundary.js';
 import type { MenuItem } from './menu.js';

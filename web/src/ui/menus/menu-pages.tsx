@@ -1,6 +1,5 @@
 import { DropdownMenu } from 'radix-ui';
-import { useState } from 'react';
-import type { KeyboardEvent, ReactNode } from 'react';
+import { useState, type KeyboardEvent, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';
 import { unreadText } from '../../../../src/client/display-text/unread-text.js';
 import { t } from '../../i18n/translate.js';

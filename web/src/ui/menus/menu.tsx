@@ -1,12 +1,10 @@
 import { DropdownMenu } from 'radix-ui';
-import { useLayoutEffect, useRef, useState } from 'react';
-import type { ReactElement, ReactNode } from 'react';
+import { useLayoutEffect, useRef, useState, type ReactElement, type ReactNode } from 'react';
 import { focusWriting, isPointed } from '../input/focus.js';
 import { isMirrored } from '../../i18n/language.js';
 import { useBackToClose } from '../../navigation/history.js';
 import { useLeaving } from '../../navigation/use-leaving.js';
-import { MenuPages } from './menu-pages.js';
-import type { MenuChoice, MenuItem } from './menu-pages.js';
+import { MenuPages, type MenuChoice, type MenuItem } from './menu-pages.js';
 import styles from './menu.module.css';
 
 export type { MenuChoice, MenuItem };

@@ -1,5 +1,4 @@
-import { useEffect, useEffectEvent, useId, useState } from 'react';
-import type { ReactNode, RefObject } from 'react';
+import { useEffect, useEffectEvent, useId, useState, type ReactNode, type RefObject } from 'react';
 import { announce } from '../feedback/announcer.js';
 import { classes } from '../styles/classes.js';
 import { isConverting } from '../input/typing.js';

@@ -1,5 +1,4 @@
-import { memo } from 'react';
-import type { ReactNode } from 'react';
+import { memo, type ReactNode } from 'react';
 import styles from './coloured-code.module.css';
 import type { Token } from './tokenizer.js';
 

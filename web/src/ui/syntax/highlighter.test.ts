@@ -1,6 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { Highlighter } from './highlighter.js';
-import type { HighlightRequest, HighlightResponse } from './highlighter.js';
+import { Highlighter, type HighlightRequest, type HighlightResponse } from './highlighter.js';
 
 const tokens = [{ from: 0, to: 2, scope: 'keyword' }];
 

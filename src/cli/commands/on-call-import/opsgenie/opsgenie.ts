@@ -1,10 +1,8 @@
 import { z } from 'zod';
 import { week } from '../../../../platform/time/durations.js';
 import { iso } from '../../../json/iso-time.js';
-import { quoted } from '../omissions.js';
-import type { Omissions } from '../omissions.js';
-import { parsed } from '../source-api.js';
-import type { Query, SourceApi } from '../source-api.js';
+import { quoted, type Omissions } from '../omissions.js';
+import { parsed, type Query, type SourceApi } from '../source-api.js';
 import type {
   Named,
   Party,

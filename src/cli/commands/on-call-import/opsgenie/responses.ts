@@ -2,11 +2,9 @@
 import { z } from 'zod';
 import { minutesPerDay, minutesPerWeek } from '../../../../model/content/on-call.js';
 import { quoted } from '../omissions.js';
-import { isoTime } from '../source-api.js';
-import type { SourcePage } from '../source-api.js';
+import { isoTime, type SourcePage } from '../source-api.js';
 import type { Party } from '../source-setup.js';
-import { lengthBetween, onDays, weeklyWindows } from '../weekly-windows.js';
-import type { WeeklySpan } from '../weekly-windows.js';
+import { lengthBetween, onDays, weeklyWindows, type WeeklySpan } from '../weekly-windows.js';
 
 const listOf = <T>(item: z.ZodType<T>) =>
   z

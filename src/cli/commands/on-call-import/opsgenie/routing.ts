@@ -1,11 +1,14 @@
 // A team's routing rules choose among policies, but a channel has only one. So the rules that page become "page", and those
 // that notify nobody become "post". When in doubt, an alert pages.
-import { noRules, ruleLimits } from '../../../../model/content/integrations.js';
-import type { AlertRule, LabelCondition } from '../../../../model/content/integrations.js';
+import {
+  noRules,
+  ruleLimits,
+  type AlertRule,
+  type LabelCondition,
+} from '../../../../model/content/integrations.js';
 import { quoted } from '../omissions.js';
 import type { SourceChannel } from '../source-setup.js';
-import { partyOf } from './responses.js';
-import type { Condition, RoutingRule } from './responses.js';
+import { partyOf, type Condition, type RoutingRule } from './responses.js';
 
 const priorities = ['P1', 'P2', 'P3', 'P4', 'P5'];
 const labelNames = new Map([

@@ -2,8 +2,7 @@
 import { z } from 'zod';
 import { minutesPerDay } from '../../../../model/content/on-call.js';
 import { quoted } from '../omissions.js';
-import { isoTime } from '../source-api.js';
-import type { SourcePage } from '../source-api.js';
+import { isoTime, type SourcePage } from '../source-api.js';
 import type { Party } from '../source-setup.js';
 import { lengthBetween, onDays, weeklyWindows } from '../weekly-windows.js';
 

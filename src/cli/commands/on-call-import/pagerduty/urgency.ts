@@ -1,5 +1,11 @@
-import { noRules, ruleLimits } from '../../../../model/content/integrations.js';
-import type { AlertRule, AlertRules, RuleAction, RuleHours } from '../../../../model/content/integrations.js';
+import {
+  noRules,
+  ruleLimits,
+  type AlertRule,
+  type AlertRules,
+  type RuleAction,
+  type RuleHours,
+} from '../../../../model/content/integrations.js';
 import { quoted } from '../omissions.js';
 import type { Service } from './responses.js';
 

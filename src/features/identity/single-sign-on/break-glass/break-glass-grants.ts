@@ -1,9 +1,8 @@
 import type { Store } from '../../../../storage/kv/store.js';
-import type { BreakGlassGrant } from './break-glass-tables.js';
 import { read, readRow, readRowPages } from '../../../../chat/store-access/read-rows.js';
 import { deleteRows, tryTransact } from '../../../../chat/store-access/transaction.js';
 import type { RefOf } from '../../../../chat/tables/table.js';
-import { breakGlassTables } from './break-glass-tables.js';
+import { breakGlassTables, type BreakGlassGrant } from './break-glass-tables.js';
 
 const batchSize = 400;
 

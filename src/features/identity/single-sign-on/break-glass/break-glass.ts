@@ -1,8 +1,6 @@
-import { breakGlassLimits } from '../../../../model/break-glass.js';
-import type { BreakGlassPerson } from '../../../../model/break-glass.js';
+import { breakGlassLimits, type BreakGlassPerson } from '../../../../model/break-glass.js';
 import type { BreakGlassAttempt } from '../../../../chat/auth/sessions/login-sources.js';
-import { allSessions } from '../../../../chat/auth/sessions/session-opening.js';
-import type { OpenedSession } from '../../../../chat/auth/sessions/session-opening.js';
+import { allSessions, type OpenedSession } from '../../../../chat/auth/sessions/session-opening.js';
 import { parseSessionToken } from '../../../../chat/auth/sessions/session-token.js';
 import type { Core } from '../../../../chat/chat-host.js';
 import { confirmedTime } from '../../../../chat/context/confirmed-time.js';
@@ -11,7 +9,6 @@ import { afterCommit } from '../../../../chat/errors/after-commit.js';
 import { ChatError } from '../../../../chat/errors/chat-error.js';
 import { findProfile } from '../../../../chat/people/account-lookup.js';
 import { validateUsername } from '../../../../chat/people/username.js';
-import type { BreakGlassGrant } from './break-glass-tables.js';
 import type { PasskeyRecord } from '../../../../chat/tables/factor-tables.js';
 import { tables } from '../../../../chat/tables/tables.js';
 import { staffReader } from '../../../../chat/service/staff-reader.js';
@@ -23,7 +20,7 @@ import { readAccount } from '../../../workspace/admin/managed-accounts.js';
 import type { IdentityLinks } from '../identities/identity-links.js';
 import type { PasswordRule } from '../identities/password-rule.js';
 import { signOnReasons } from '../reasons.js';
-import { breakGlassTables } from './break-glass-tables.js';
+import { breakGlassTables, type BreakGlassGrant } from './break-glass-tables.js';
 import type { OutageVotes } from './outage-votes.js';
 
 type Parts = Pick<Core, 'context' | 'service' | 'sessions'> & {

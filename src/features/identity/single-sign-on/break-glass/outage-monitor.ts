@@ -1,14 +1,12 @@
 import type { Core } from '../../../../chat/chat-host.js';
-import { Job } from '../../../../platform/jobs/job.js';
-import type { JobResult } from '../../../../platform/jobs/job.js';
+import { Job, type JobResult } from '../../../../platform/jobs/job.js';
 import { withReadBarrier } from '../../../../storage/kv/read-barrier.js';
 import { readGrants } from './break-glass-grants.js';
 import { importUnfinished } from '../../../../chat/store-access/import-state.js';
 import { read } from '../../../../chat/store-access/read-rows.js';
 import { breakGlassTables } from './break-glass-tables.js';
 import type { BreakGlass } from './break-glass.js';
-import { voteLifetime } from './outage-votes.js';
-import type { Electorate, OutageVotes } from './outage-votes.js';
+import { voteLifetime, type Electorate, type OutageVotes } from './outage-votes.js';
 
 export type OutageOptions = {
   /** Default: this server is the only voter. */

@@ -1,7 +1,6 @@
 import { createHash } from 'node:crypto';
 import { policySources } from '../../../../rpc/http/content-security-policy.js';
-import { escapeHtml } from '../../../../rpc/http/plain-page.js';
-import type { PageScript } from '../../../../rpc/http/plain-page.js';
+import { escapeHtml, type PageScript } from '../../../../rpc/http/plain-page.js';
 
 /** In the query: how often the browser has gone on to another node. */
 export const detourParameter = 'holdfast_detour';

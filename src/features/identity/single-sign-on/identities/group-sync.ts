@@ -8,13 +8,10 @@ import { findProfile } from '../../../../chat/people/account-lookup.js';
 import type { ServiceTransaction } from '../../../../chat/service/service-transaction.js';
 import { readRow } from '../../../../chat/store-access/read-rows.js';
 import type { RefOf } from '../../../../chat/tables/table.js';
-import { signInTables } from '../tables.js';
-import type { GrantRecord } from '../tables.js';
-import { immediately } from './removal-guard.js';
-import type { Review } from './removal-guard.js';
+import { signInTables, type GrantRecord } from '../tables.js';
+import { immediately, type Review } from './removal-guard.js';
 import type { TeamSync } from './team-sync.js';
-import { warnOnce } from './warn-once.js';
-import type { Warn } from './warn-once.js';
+import { warnOnce, type Warn } from './warn-once.js';
 
 /**
  * What the groups of a provider or a directory mean here, by their names there. `role`: a role in the service. `group`:

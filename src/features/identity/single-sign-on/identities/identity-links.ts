@@ -6,12 +6,11 @@ import { findProfile } from '../../../../chat/people/account-lookup.js';
 import type { AuditNote } from '../../../../chat/service/service-transaction.js';
 import { clearRange } from '../../../../chat/store-access/clear-range.js';
 import { tables } from '../../../../chat/tables/tables.js';
-import type { LinkRecord, ProviderSessionRecord } from '../tables.js';
 import { read, readRow } from '../../../../chat/store-access/read-rows.js';
 import { deleteRows, transact } from '../../../../chat/store-access/transaction.js';
 import type { RowOf } from '../../../../chat/tables/table.js';
 import { signOnReasons } from '../reasons.js';
-import { signInTables } from '../tables.js';
+import { signInTables, type LinkRecord, type ProviderSessionRecord } from '../tables.js';
 import { externalIdHash } from './external-id-hash.js';
 
 /** A person at a provider. An email address can change hands, so it can only claim an account that nobody has used. */

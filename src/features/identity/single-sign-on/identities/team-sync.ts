@@ -9,8 +9,7 @@ import type { TeamRecord } from '../../../../chat/tables/team-tables.js';
 import type { ServiceStore } from '../../../../chat/service/service-store.js';
 import { putTeam } from '../../../workspace/teams/team-members.js';
 import type { Review } from './removal-guard.js';
-import { warnOnce } from './warn-once.js';
-import type { Warn } from './warn-once.js';
+import { warnOnce, type Warn } from './warn-once.js';
 
 type Person = { readonly accountId: string; readonly source: string; readonly sourceName: string };
 type TeamRules = Readonly<Record<string, { readonly team?: string | undefined }>>;

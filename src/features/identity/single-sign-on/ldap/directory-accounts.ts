@@ -5,12 +5,10 @@ import { isRefusal } from '../../../../chat/errors/chat-error.js';
 import { recentAuditEntries } from '../../../../chat/service/recent-audit-entries.js';
 import { tables } from '../../../../chat/tables/tables.js';
 import { readRow } from '../../../../chat/store-access/read-rows.js';
-import { directoryId } from '../identities/directory.js';
-import type { Directory } from '../identities/directory.js';
+import { directoryId, type Directory } from '../identities/directory.js';
 import type { GroupSync } from '../identities/group-sync.js';
 import type { Link, IdentityLinks } from '../identities/identity-links.js';
-import { warnOnce } from '../identities/warn-once.js';
-import type { Warn } from '../identities/warn-once.js';
+import { warnOnce, type Warn } from '../identities/warn-once.js';
 
 /** Milliseconds for which an interrupted `disable` is completed. */
 const recoveryPeriod = 3_600_000;

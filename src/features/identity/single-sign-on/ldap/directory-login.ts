@@ -10,11 +10,9 @@ import { findProfile } from '../../../../chat/people/account-lookup.js';
 import { foldUsername } from '../../../../chat/people/username.js';
 import { adminReasons } from '../../../workspace/admin/reasons.js';
 import type { AccountProvisioner } from '../identities/account-provisioner.js';
-import { DirectoryError, directoryId } from '../identities/directory.js';
-import type { Directory } from '../identities/directory.js';
+import { DirectoryError, directoryId, type Directory } from '../identities/directory.js';
 import type { GroupSync } from '../identities/group-sync.js';
-import type { IdentityLinks } from '../identities/identity-links.js';
-import { logLinkChange } from '../identities/identity-links.js';
+import { logLinkChange, type IdentityLinks } from '../identities/identity-links.js';
 import { signOnReasons } from '../reasons.js';
 import type { DirectoryAccounts } from './directory-accounts.js';
 

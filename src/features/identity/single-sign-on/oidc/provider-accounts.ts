@@ -12,14 +12,17 @@ import type { AccountProvisioner } from '../identities/account-provisioner.js';
 import { directoryId } from '../identities/directory.js';
 import { externalIdHash } from '../identities/external-id-hash.js';
 import type { GroupSync } from '../identities/group-sync.js';
-import type { ExternalId, IdentityLinks, Link } from '../identities/identity-links.js';
-import { logLinkChange } from '../identities/identity-links.js';
+import {
+  logLinkChange,
+  type ExternalId,
+  type IdentityLinks,
+  type Link,
+} from '../identities/identity-links.js';
 import type { PasswordRule } from '../identities/password-rule.js';
 import { immediately, onlyRole } from '../identities/removal-guard.js';
 import type { LogoutNotice, SignInProvider, SignInRules } from '../identities/sign-in-provider.js';
 import { signOnReasons } from '../reasons.js';
-import type { FlowRecord, LinkRecord } from '../tables.js';
-import { signInTables } from '../tables.js';
+import { signInTables, type FlowRecord, type LinkRecord } from '../tables.js';
 import type { ProviderLeavers } from './provider-leavers.js';
 import type { ProviderSessions } from './provider-sessions.js';
 import type { FinishRequest, Finished } from './sign-in-types.js';

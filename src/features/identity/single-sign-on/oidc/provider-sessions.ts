@@ -5,15 +5,13 @@ import { findProfile } from '../../../../chat/people/account-lookup.js';
 import { readStaff } from '../../../../chat/service/staff.js';
 import { tables } from '../../../../chat/tables/tables.js';
 import { findGrant } from '../break-glass/break-glass-grants.js';
-import type { ProviderSessionRecord } from '../tables.js';
 import { read, readRows } from '../../../../chat/store-access/read-rows.js';
 import { deleteRows, tryTransact } from '../../../../chat/store-access/transaction.js';
 import type { RowOf } from '../../../../chat/tables/table.js';
 import { externalIdHash } from '../identities/external-id-hash.js';
-import { sessionRows } from '../identities/identity-links.js';
-import type { ExternalId } from '../identities/identity-links.js';
+import { sessionRows, type ExternalId } from '../identities/identity-links.js';
 import type { LogoutNotice } from '../identities/sign-in-provider.js';
-import { signInTables } from '../tables.js';
+import { signInTables, type ProviderSessionRecord } from '../tables.js';
 
 export type ProviderSession = RowOf<typeof signInTables.session>;
 

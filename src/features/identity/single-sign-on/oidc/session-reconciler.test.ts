@@ -5,8 +5,7 @@ import { tables } from '../../../../chat/tables/tables.js';
 import type { TokenCheck } from '../identities/sign-in-provider.js';
 import { signInTables } from '../tables.js';
 import { ProviderSessions } from './provider-sessions.js';
-import { SessionReconciler } from './session-reconciler.js';
-import type { SessionReconcilerParts } from './session-reconciler.js';
+import { SessionReconciler, type SessionReconcilerParts } from './session-reconciler.js';
 
 type Options = {
   readonly answer?: (person: number) => TokenCheck['result'];

@@ -6,13 +6,11 @@ import { confirmedTime } from '../../../../chat/context/confirmed-time.js';
 import type { RandomBytes } from '../../../../chat/context/ids.js';
 import { ChatError } from '../../../../chat/errors/chat-error.js';
 import type { RowRefs } from '../../../../chat/service/service-store.js';
-import type { FlowRecord } from '../tables.js';
 import { readRow, readRowPages, readRows } from '../../../../chat/store-access/read-rows.js';
-import type { Transaction } from '../../../../chat/store-access/transaction.js';
-import { deleteRows, tryTransact } from '../../../../chat/store-access/transaction.js';
+import { deleteRows, tryTransact, type Transaction } from '../../../../chat/store-access/transaction.js';
 import type { ProviderRequest } from '../identities/sign-in-provider.js';
 import { signOnReasons } from '../reasons.js';
-import { signInTables } from '../tables.js';
+import { signInTables, type FlowRecord } from '../tables.js';
 
 /** Milliseconds that people have to sign in at the provider. */
 const life = 10 * 60_000;

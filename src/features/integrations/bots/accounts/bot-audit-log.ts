@@ -1,8 +1,7 @@
 import type { Core } from '../../../../chat/chat-host.js';
 import type { Caller } from '../../../../chat/context/types.js';
 import { callerProfile } from '../../../../chat/people/account-lookup.js';
-import { shortTokenId } from '../../../../model/bots.js';
-import type { BotToken, Hook } from '../../../../model/bots.js';
+import { shortTokenId, type BotToken, type Hook } from '../../../../model/bots.js';
 import { readGroupName } from '../../../workspace/admin/group-name.js';
 
 /** `address`: where the call comes from, for the audit log. */

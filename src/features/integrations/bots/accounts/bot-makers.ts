@@ -1,8 +1,7 @@
 import { transact } from '../../../../chat/store-access/transaction.js';
 import { tables } from '../../../../chat/tables/tables.js';
 import type { Store } from '../../../../storage/kv/store.js';
-import { botTables } from '../tables.js';
-import type { BotMakerRecord } from '../tables.js';
+import { botTables, type BotMakerRecord } from '../tables.js';
 
 /** Call this before the creation, so that an interruption leaves nothing without its maker. */
 export async function noteMaker(store: Store, botId: string, made: BotMakerRecord): Promise<void> {

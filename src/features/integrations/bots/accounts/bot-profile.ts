@@ -3,8 +3,7 @@ import type { Core } from '../../../../chat/chat-host.js';
 import { isSystemName } from '../../../../chat/context/system-ids.js';
 import type { Caller } from '../../../../chat/context/types.js';
 import { ChatError } from '../../../../chat/errors/chat-error.js';
-import { botMark, unmarked } from '../../../../model/bots.js';
-import type { BotChange } from '../../../../model/bots.js';
+import { botMark, unmarked, type BotChange } from '../../../../model/bots.js';
 import type { FileStore } from '../../../messaging/files/file-store.js';
 import { botReasons } from '../reasons.js';
 

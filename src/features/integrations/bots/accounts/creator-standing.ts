@@ -5,8 +5,7 @@ import { read } from '../../../../chat/store-access/read-rows.js';
 import { tables } from '../../../../chat/tables/tables.js';
 import type { BotToken } from '../../../../model/bots.js';
 import type { Store } from '../../../../storage/kv/store.js';
-import { botTables } from '../tables.js';
-import type { HookRow } from '../tables.js';
+import { botTables, type HookRow } from '../tables.js';
 
 /** `gone`: the creator may not read the home channel. An unknown creator counts as a member. */
 export type CreatorStanding = 'member' | 'guest' | 'gone';

@@ -1,11 +1,9 @@
 import { foldUsername } from '../../../../chat/people/username.js';
 import { read } from '../../../../chat/store-access/read-rows.js';
 import { tables } from '../../../../chat/tables/tables.js';
-import { unmarked } from '../../../../model/bots.js';
-import type { Bot, Hook } from '../../../../model/bots.js';
+import { unmarked, type Bot, type Hook } from '../../../../model/bots.js';
 import type { Store } from '../../../../storage/kv/store.js';
-import { botTables } from '../tables.js';
-import type { HookRecord } from '../tables.js';
+import { botTables, type HookRecord } from '../tables.js';
 import { tokensIn } from './bot-tokens.js';
 import { isHookCreatorGone, tokenStanding } from './creator-standing.js';
 

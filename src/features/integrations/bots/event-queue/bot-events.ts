@@ -2,8 +2,7 @@ import { SignedTokens } from '../../../../chat/auth/secrets/signed-tokens.js';
 import type { Core } from '../../../../chat/chat-host.js';
 import type { Caller } from '../../../../chat/context/types.js';
 import type { EventLoss } from './event-losses.js';
-import { EventQueue } from './event-queue.js';
-import type { QueueDependencies } from './event-queue.js';
+import { EventQueue, type QueueDependencies } from './event-queue.js';
 
 /** In milliseconds. */
 export const ticketLifetimes = { 'bot-connection': 30_000, 'bot-response': 1_800_000 };

@@ -12,10 +12,8 @@ import type { RefOf } from '../../../../chat/tables/table.js';
 import { tables } from '../../../../chat/tables/tables.js';
 import { isBot } from '../../../../model/bots.js';
 import { ifMember } from '../accounts/if-member.js';
-import { commandIn } from '../interactions/slash-commands.js';
-import type { SlashCommands } from '../interactions/slash-commands.js';
-import { botEventTables } from './bot-event-tables.js';
-import type { BotEventRecord, EventCursorRecord } from './bot-event-tables.js';
+import { commandIn, type SlashCommands } from '../interactions/slash-commands.js';
+import { botEventTables, type BotEventRecord, type EventCursorRecord } from './bot-event-tables.js';
 
 export type FinderDependencies = Pick<Core, 'context' | 'changes' | 'accesses'> & {
   readonly commands: SlashCommands;

@@ -10,10 +10,8 @@ import { StoreError } from '../../../../storage/kv/store-error.js';
 import { groupBots } from '../accounts/group-bots.js';
 import { warnOwners } from '../accounts/warn-owners.js';
 import type { PressRecord } from '../interactions/interaction-tables.js';
-import { commandIn } from '../interactions/slash-commands.js';
-import type { SlashCommands } from '../interactions/slash-commands.js';
-import { botEventTables } from './bot-event-tables.js';
-import type { BotEventRecord } from './bot-event-tables.js';
+import { commandIn, type SlashCommands } from '../interactions/slash-commands.js';
+import { botEventTables, type BotEventRecord } from './bot-event-tables.js';
 
 /** They name no conversation and no person, because the home channel's members may not be allowed to know them. */
 const notices = {

@@ -4,20 +4,16 @@ import { UnreadablePack, isOfOneConversation } from '../../../../chat/errors/unr
 import { callerProfile } from '../../../../chat/people/account-lookup.js';
 import { optimistically } from '../../../../chat/store-access/optimistic.js';
 import { readRow, readRows } from '../../../../chat/store-access/read-rows.js';
-import { deleteRows, tryTransact } from '../../../../chat/store-access/transaction.js';
-import type { Transaction } from '../../../../chat/store-access/transaction.js';
+import { deleteRows, tryTransact, type Transaction } from '../../../../chat/store-access/transaction.js';
 import type { RowOf } from '../../../../chat/tables/table.js';
 import { tables } from '../../../../chat/tables/tables.js';
 import type { ButtonPress } from '../../../../model/content/interactions.js';
 import { ifMember } from '../accounts/if-member.js';
-import { botEventTables } from './bot-event-tables.js';
-import type { BotEventRecord, QueuedEventRecord } from './bot-event-tables.js';
-import { EventFinder, sinceOf } from './event-finder.js';
-import type { FinderDependencies } from './event-finder.js';
+import { botEventTables, type BotEventRecord, type QueuedEventRecord } from './bot-event-tables.js';
+import { EventFinder, sinceOf, type FinderDependencies } from './event-finder.js';
 import type { EventLoss, EventLosses } from './event-losses.js';
 import { HeldEvents } from './held-events.js';
-import { readEvent } from './read-event.js';
-import type { BotEvent, ReadEventDependencies } from './read-event.js';
+import { readEvent, type BotEvent, type ReadEventDependencies } from './read-event.js';
 
 /** With this many unconfirmed events of a token, no more are queued. */
 export const maxUnconfirmed = 200;

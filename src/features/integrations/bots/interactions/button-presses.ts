@@ -6,14 +6,15 @@ import { assertNotSilenced } from '../../../../chat/people/restrictions.js';
 import { read } from '../../../../chat/store-access/read-rows.js';
 import { tables } from '../../../../chat/tables/tables.js';
 import { isBot } from '../../../../model/bots.js';
-import { interactionLimits } from '../../../../model/content/interactions.js';
-import type { ButtonPress, PressRequest } from '../../../../model/content/interactions.js';
+import {
+  interactionLimits,
+  type ButtonPress,
+  type PressRequest,
+} from '../../../../model/content/interactions.js';
 import { botReasons } from '../reasons.js';
 import type { EphemeralReplies } from './ephemeral-replies.js';
-import { pressRows, rowId } from './expiring-rows.js';
-import type { ExpiringRows, InteractionTimers } from './expiring-rows.js';
-import { memberName, visibleRows } from './interaction-access.js';
-import type { InteractionDependencies } from './interaction-access.js';
+import { pressRows, rowId, type ExpiringRows, type InteractionTimers } from './expiring-rows.js';
+import { memberName, visibleRows, type InteractionDependencies } from './interaction-access.js';
 import type { PressRecord } from './interaction-tables.js';
 import { withMessages } from './withdrawn-rows.js';
 

@@ -8,21 +8,18 @@ import { assertNotSilenced } from '../../../../chat/people/restrictions.js';
 import { readRows } from '../../../../chat/store-access/read-rows.js';
 import type { RowOf } from '../../../../chat/tables/table.js';
 import { isBot } from '../../../../model/bots.js';
-import { interactionLimits } from '../../../../model/content/interactions.js';
-import type {
-  EphemeralChange,
-  EphemeralPost,
-  EphemeralReply,
-  EphemeralTarget,
+import {
+  interactionLimits,
+  type EphemeralChange,
+  type EphemeralPost,
+  type EphemeralReply,
+  type EphemeralTarget,
 } from '../../../../model/content/interactions.js';
 import type { Revision } from '../../../../storage/kv/store.js';
 import { botReasons } from '../reasons.js';
-import { ExpiringRows, pressRows, rowId } from './expiring-rows.js';
-import type { InteractionTimers } from './expiring-rows.js';
-import { memberName, visibleRows } from './interaction-access.js';
-import type { InteractionDependencies } from './interaction-access.js';
-import { interactionTables } from './interaction-tables.js';
-import type { EphemeralRecord, PressRecord } from './interaction-tables.js';
+import { ExpiringRows, pressRows, rowId, type InteractionTimers } from './expiring-rows.js';
+import { memberName, visibleRows, type InteractionDependencies } from './interaction-access.js';
+import { interactionTables, type EphemeralRecord, type PressRecord } from './interaction-tables.js';
 
 /** Texts of bots that only one person sees. They never enter a conversation's log. */
 export class EphemeralReplies {

@@ -6,17 +6,14 @@ import { isId } from '../../../../chat/context/ids.js';
 import type { Time } from '../../../../chat/context/types.js';
 import { ChatError } from '../../../../chat/errors/chat-error.js';
 import { read, readRow, readRowPages, readRows } from '../../../../chat/store-access/read-rows.js';
-import { deleteRows, transact } from '../../../../chat/store-access/transaction.js';
-import type { Transaction } from '../../../../chat/store-access/transaction.js';
+import { deleteRows, transact, type Transaction } from '../../../../chat/store-access/transaction.js';
 import type { Row, RowRef, Table } from '../../../../chat/tables/table.js';
 import { tables } from '../../../../chat/tables/tables.js';
-import { DurableTimers } from '../../../../chat/tasks/durable-timers.js';
-import type { TimerOutcome } from '../../../../chat/tasks/durable-timers.js';
+import { DurableTimers, type TimerOutcome } from '../../../../chat/tasks/durable-timers.js';
 import { clientIdPattern } from '../../../../model/limits.js';
 import { hour } from '../../../../platform/time/durations.js';
 import { botReasons } from '../reasons.js';
-import { interactionTables } from './interaction-tables.js';
-import type { Expiring, PressRecord } from './interaction-tables.js';
+import { interactionTables, type Expiring, type PressRecord } from './interaction-tables.js';
 
 const rowsPerCommit = 50;
 

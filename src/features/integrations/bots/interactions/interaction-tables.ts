@@ -1,8 +1,7 @@
 import type { ButtonPress, CommandInput, EphemeralReply } from '../../../../model/content/interactions.js';
 import { onlyGroupOf, reaches } from '../../../../chat/context/reach.js';
 import { keyIn } from '../../../../chat/tables/partitions.js';
-import { defineRecord, kinds } from '../../../../chat/tables/record.js';
-import type { RecordOf } from '../../../../chat/tables/record.js';
+import { defineRecord, kinds, type RecordOf } from '../../../../chat/tables/record.js';
 import { fieldsOf, isButton } from '../../../../chat/tables/stored-content.js';
 import { defineTable } from '../../../../chat/tables/table.js';
 

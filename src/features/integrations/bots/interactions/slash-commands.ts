@@ -5,10 +5,12 @@ import { isShortLine, requireBotName } from '../../../../chat/message-log/button
 import { findProfile, transactAs } from '../../../../chat/people/account-lookup.js';
 import { assertNotSilenced } from '../../../../chat/people/restrictions.js';
 import { read } from '../../../../chat/store-access/read-rows.js';
-import { commandPattern, isBot } from '../../../../model/bots.js';
-import type { Bot } from '../../../../model/bots.js';
-import { interactionLimits } from '../../../../model/content/interactions.js';
-import type { CommandInput, SlashCommand } from '../../../../model/content/interactions.js';
+import { commandPattern, isBot, type Bot } from '../../../../model/bots.js';
+import {
+  interactionLimits,
+  type CommandInput,
+  type SlashCommand,
+} from '../../../../model/content/interactions.js';
 import { groupBots } from '../accounts/group-bots.js';
 import { botReasons } from '../reasons.js';
 import type { InteractionDependencies } from './interaction-access.js';

@@ -5,8 +5,7 @@ import { read, readRow, readRowPages, readRows } from '../../../../chat/store-ac
 import { deleteRows } from '../../../../chat/store-access/transaction.js';
 import { tables } from '../../../../chat/tables/tables.js';
 import type { Store } from '../../../../storage/kv/store.js';
-import { interactionTables } from './interaction-tables.js';
-import type { PressRecord } from './interaction-tables.js';
+import { interactionTables, type PressRecord } from './interaction-tables.js';
 
 /**
  * Leaves out the presses whose message is deleted. One in a pack that can't be read counts: a deletion is in the store at

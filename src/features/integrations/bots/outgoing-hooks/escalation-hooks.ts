@@ -7,10 +7,8 @@ import { botCaller } from '../accounts/bot-caller.js';
 import type { BotCreators } from '../accounts/bot-creators.js';
 import { ifMember } from '../accounts/if-member.js';
 import { botReasons } from '../reasons.js';
-import { botTables } from '../tables.js';
-import type { HookRow } from '../tables.js';
-import { isTaken, problemOf } from './hook-client.js';
-import type { HookClient } from './hook-client.js';
+import { botTables, type HookRow } from '../tables.js';
+import { isTaken, problemOf, type HookClient } from './hook-client.js';
 import { messageJson, signedRequest } from './hook-events.js';
 import { asReader, saveHook } from './hook-sender.js';
 

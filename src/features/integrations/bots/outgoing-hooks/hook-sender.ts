@@ -15,10 +15,8 @@ import { isEphemeralResponse, responseText } from '../payloads/slack-text.js';
 import type { ButtonPresses } from '../interactions/button-presses.js';
 import type { EphemeralReplies } from '../interactions/ephemeral-replies.js';
 import { botReasons } from '../reasons.js';
-import { botTables } from '../tables.js';
-import type { HookRecord, HookRow } from '../tables.js';
-import { isTaken, problemOf } from './hook-client.js';
-import type { HookResponse, HookClient } from './hook-client.js';
+import { botTables, type HookRecord, type HookRow } from '../tables.js';
+import { isTaken, problemOf, type HookResponse, type HookClient } from './hook-client.js';
 import { argumentsIn, eventId, isReported, pressRequest, requestFor } from './hook-events.js';
 
 /** Milliseconds for which an event is tried. */

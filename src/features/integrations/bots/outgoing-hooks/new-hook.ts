@@ -1,6 +1,5 @@
 import { ChatError } from '../../../../chat/errors/chat-error.js';
-import { commandPattern, hookEvents } from '../../../../model/bots.js';
-import type { HookSettings } from '../../../../model/bots.js';
+import { commandPattern, hookEvents, type HookSettings } from '../../../../model/bots.js';
 import { botReasons } from '../reasons.js';
 import type { HookClient } from './hook-client.js';
 

@@ -1,12 +1,10 @@
 import { joined } from '../../../../model/markup/markup-writer.js';
 import { bodyText, cardBlocks, cardText } from '../../../../model/slack/card.js';
-import { controlsIn, missingControlsNote } from '../../../../model/slack/controls.js';
-import type { Control } from '../../../../model/slack/controls.js';
+import { controlsIn, missingControlsNote, type Control } from '../../../../model/slack/controls.js';
 import { loadEmojiNames } from '../../../../model/slack/emoji-names.js';
 import { normalized } from '../../../../model/slack/mrkdwn.js';
 import type { PayloadPart } from '../../../../model/slack/payload-part.js';
-import { fromSlackMarkup } from '../../../../model/slack/slack-markup.js';
-import type { SlackNames } from '../../../../model/slack/slack-markup.js';
+import { fromSlackMarkup, type SlackNames } from '../../../../model/slack/slack-markup.js';
 import { unknownParts } from '../../../../model/slack/unknown-parts.js';
 import { fitText, withNote } from './fit-text.js';
 import { PayloadError, payloadOf } from './payload.js';

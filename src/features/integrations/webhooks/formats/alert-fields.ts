@@ -1,5 +1,8 @@
-import { alertSeverities } from '../../../../model/content/integrations.js';
-import type { AlertLabel, AlertSeverity } from '../../../../model/content/integrations.js';
+import {
+  alertSeverities,
+  type AlertLabel,
+  type AlertSeverity,
+} from '../../../../model/content/integrations.js';
 import type { PayloadPart } from '../../../../model/slack/payload-part.js';
 
 /** What tools call the severities besides their own names. Opsgenie's default, P3, is no reason to stay quiet. */

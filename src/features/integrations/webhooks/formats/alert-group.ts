@@ -1,7 +1,13 @@
 import { circleOf } from '../../../../model/slack/colours.js';
 import type { PayloadPart } from '../../../../model/slack/payload-part.js';
-import { isGreen, uncertainAlert, startOf, threadNote } from './tool-request.js';
-import type { Reading, ToolRequest } from './tool-request.js';
+import {
+  isGreen,
+  uncertainAlert,
+  startOf,
+  threadNote,
+  type Reading,
+  type ToolRequest,
+} from './tool-request.js';
 import { singleAlert } from '../../../paging/alerts/alert-event.js';
 
 // Alertmanager and Grafana report a group of alerts in one card. Slack's format has no field for the group's key, so the

@@ -3,8 +3,7 @@ import { bold, joined, linked } from '../../../../model/markup/markup-writer.js'
 import type { PayloadPart } from '../../../../model/slack/payload-part.js';
 import { fitText } from '../../bots/payloads/fit-text.js';
 import { PayloadError } from '../../bots/payloads/payload.js';
-import { singleAlert } from '../../../paging/alerts/alert-event.js';
-import type { AlertEvent } from '../../../paging/alerts/alert-event.js';
+import { singleAlert, type AlertEvent } from '../../../paging/alerts/alert-event.js';
 import type { IncomingPost } from './incoming-post.js';
 import type { AlertFields } from '../../../../model/content/integrations.js';
 import { labelsIn, severityNamed } from './alert-fields.js';

@@ -1,5 +1,4 @@
-import { isGreen, uncertainAlert, startOf } from './tool-request.js';
-import type { Reading, ToolRequest } from './tool-request.js';
+import { isGreen, uncertainAlert, startOf, type Reading, type ToolRequest } from './tool-request.js';
 import { singleAlert } from '../../../paging/alerts/alert-event.js';
 
 const colors = ['#DD0000', '#36A64F'];

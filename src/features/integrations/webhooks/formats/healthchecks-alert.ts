@@ -1,5 +1,4 @@
-import { isGreen, uncertainAlert } from './tool-request.js';
-import type { Reading, ToolRequest } from './tool-request.js';
+import { isGreen, uncertainAlert, type Reading, type ToolRequest } from './tool-request.js';
 
 /** Healthchecks links each card to its check. It sends no reminders, so "down" after "down" means that "up" was lost. */
 export function healthchecksAlert({ card }: ToolRequest): Reading {

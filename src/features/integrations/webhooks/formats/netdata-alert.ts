@@ -1,5 +1,4 @@
-import { isGreen, uncertainAlert } from './tool-request.js';
-import type { Reading, ToolRequest } from './tool-request.js';
+import { isGreen, uncertainAlert, type Reading, type ToolRequest } from './tool-request.js';
 
 /** Netdata's card links to its alarm. The title has the current value, and the link has the number of each change. */
 export function netdataAlert({ payload, card }: ToolRequest): Reading {

@@ -3,8 +3,7 @@
 
 import { randomUUID } from 'node:crypto';
 import type { AlertEvent } from '../../../paging/alerts/alert-event.js';
-import { alertSeverities } from '../../../../model/content/integrations.js';
-import type { AlertFields, AlertLink } from '../../../../model/content/integrations.js';
+import { alertSeverities, type AlertFields, type AlertLink } from '../../../../model/content/integrations.js';
 import type { PayloadPart } from '../../../../model/slack/payload-part.js';
 import { PayloadError, payloadOf } from '../../bots/payloads/payload.js';
 import { labelsIn } from './alert-fields.js';

@@ -1,5 +1,4 @@
-import { noJsonFields } from '../../../../model/content/integrations.js';
-import type { AlertFields, JsonFields } from '../../../../model/content/integrations.js';
+import { noJsonFields, type AlertFields, type JsonFields } from '../../../../model/content/integrations.js';
 import { shownText } from '../../../../model/markup/markup-node.js';
 import { nodesOfLine } from '../../../../model/markup/parse-markup.js';
 import { payloadOf } from '../../bots/payloads/payload.js';

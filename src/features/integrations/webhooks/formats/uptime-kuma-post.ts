@@ -1,8 +1,7 @@
 import { literal, withEscapes } from '../../../../model/markup/literal-text.js';
 import type { PayloadPart } from '../../../../model/slack/payload-part.js';
 import { fitText } from '../../bots/payloads/fit-text.js';
-import { isGreen, uncertainAlert, startOf } from './tool-request.js';
-import type { Reading, ToolRequest } from './tool-request.js';
+import { isGreen, uncertainAlert, startOf, type Reading, type ToolRequest } from './tool-request.js';
 import { singleAlert } from '../../../paging/alerts/alert-event.js';
 import type { IncomingPost } from './incoming-post.js';
 

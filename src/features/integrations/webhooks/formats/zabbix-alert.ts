@@ -1,6 +1,5 @@
 import { blocksText } from '../../../../model/slack/blocks.js';
-import { threadNote } from './tool-request.js';
-import type { Reading, ToolRequest } from './tool-request.js';
+import { threadNote, type Reading, type ToolRequest } from './tool-request.js';
 import { singleAlert } from '../../../paging/alerts/alert-event.js';
 
 const recoveryColor = '#009900';

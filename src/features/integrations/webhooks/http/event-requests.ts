@@ -2,16 +2,14 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Caller } from '../../../../chat/context/types.js';
 import { ChatError, isRefusal } from '../../../../chat/errors/chat-error.js';
 import { screenBody } from '../../../../rpc/auth/screen-request.js';
-import { jsonReply } from '../../../../rpc/http/replies.js';
+import { jsonReply, type Reply } from '../../../../rpc/http/replies.js';
 import { sendHeld } from '../../../../rpc/http/send-held.js';
-import type { Reply } from '../../../../rpc/http/replies.js';
 import { bodyOf, maxBodyBytes } from '../../../../rpc/http/request-body.js';
 import { isAbandoned } from '../../../../rpc/http/webhook-relay.js';
 import { textSize } from '../../../../rpc/request-size.js';
 import { PayloadError } from '../../bots/payloads/payload.js';
 import type { KeyedPost } from '../formats/incoming-post.js';
-import { authenticateSender, reportOverload } from './authenticate-sender.js';
-import type { WebhookContext } from './authenticate-sender.js';
+import { authenticateSender, reportOverload, type WebhookContext } from './authenticate-sender.js';
 import { payloadIn } from './webhook-body.js';
 
 /** Why a request has failed. 'busy' and 'unavailable' are worth a retry. */

@@ -1,5 +1,4 @@
-import { printParseErrorCode, visit } from 'jsonc-parser';
-import type { ParseErrorCode } from 'jsonc-parser';
+import { printParseErrorCode, visit, type ParseErrorCode } from 'jsonc-parser';
 import { PayloadError } from '../../bots/payloads/payload.js';
 import { countJson, maxRequestValues } from '../../../../platform/text/count-json.js';
 import { EncodingError, decodeText } from '../../../../platform/text/decode-text.js';

@@ -1,22 +1,19 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { PayloadError } from '../../bots/payloads/payload.js';
-import { ChatError, isRefusal } from '../../../../chat/errors/chat-error.js';
-import type { StatusCode } from '../../../../chat/errors/chat-error.js';
+import { ChatError, isRefusal, type StatusCode } from '../../../../chat/errors/chat-error.js';
 import type { HttpContext } from '../../../../rpc/http/endpoint.js';
 import { isRetrying } from '../../../../rpc/http/retrying-senders.js';
 import { isAbandoned } from '../../../../rpc/http/webhook-relay.js';
 import { AlertBody } from './alert-body.js';
-import { jsonReply } from '../../../../rpc/http/replies.js';
+import { jsonReply, type Reply } from '../../../../rpc/http/replies.js';
 import { sendHeld } from '../../../../rpc/http/send-held.js';
-import type { Reply } from '../../../../rpc/http/replies.js';
 import { bodyOf, maxBodyBytes } from '../../../../rpc/http/request-body.js';
 import { textSize } from '../../../../rpc/request-size.js';
 import { payloadIn } from './webhook-body.js';
 import type { Caller } from '../../../../chat/context/types.js';
 import { toolNamedBy } from '../formats/monitoring-tools.js';
 import type { WebhookRequest } from '../webhooks.js';
-import { authenticateSender, reportOverload } from './authenticate-sender.js';
-import type { WebhookContext } from './authenticate-sender.js';
+import { authenticateSender, reportOverload, type WebhookContext } from './authenticate-sender.js';
 
 type Post = {
   readonly request: IncomingMessage;

@@ -1,6 +1,5 @@
 import type { Time } from '../../../../chat/context/types.js';
-import { summaryText } from '../../../../model/content/content-summary.js';
-import type { ContentSummary } from '../../../../model/content/content-summary.js';
+import { summaryText, type ContentSummary } from '../../../../model/content/content-summary.js';
 import { serverMessages } from '../../../../model/i18n/server-messages.js';
 import { oneLine } from '../content/one-line.js';
 import type { Email } from './mail-service.js';

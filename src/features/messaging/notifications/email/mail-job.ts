@@ -17,8 +17,7 @@ import { StoreError } from '../../../../storage/kv/store-error.js';
 import type { DigestMaker } from './digest-maker.js';
 import { digestEmail } from './email-templates.js';
 import type { MailOptions, MailResult } from './mail-service.js';
-import { mailTables } from './mail-tables.js';
-import type { MailBoxRecord } from './mail-tables.js';
+import { mailTables, type MailBoxRecord } from './mail-tables.js';
 import type { Mailer } from './mailer.js';
 
 /** Milliseconds between two looks for new messages of somebody who is away. */

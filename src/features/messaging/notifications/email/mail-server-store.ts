@@ -10,8 +10,10 @@ import {
   isTokenUrl,
   loginOf,
   usualMailPorts,
+  type MailServer,
+  type MailServerState,
+  type OAuth2Secrets,
 } from '../../../../model/content/mail-server.js';
-import type { MailServer, MailServerState, OAuth2Secrets } from '../../../../model/content/mail-server.js';
 import { isSender } from './mail-address.js';
 import { mailTables } from './mail-tables.js';
 import type { Mailer } from './mailer.js';

@@ -9,8 +9,7 @@ import type { Store } from '../../../../storage/kv/store.js';
 import { codeEmail, testEmail } from './email-templates.js';
 import { mailAddress } from './mail-address.js';
 import type { MailOutcome } from './mail-service.js';
-import { mailTables } from './mail-tables.js';
-import type { MailBoxRecord, MailCodeRecord, MailLanguage } from './mail-tables.js';
+import { mailTables, type MailBoxRecord, type MailCodeRecord, type MailLanguage } from './mail-tables.js';
 import type { Mailer } from './mailer.js';
 import { mailReasons } from './reasons.js';
 

@@ -3,12 +3,10 @@ import { ChatError } from '../../../../chat/errors/chat-error.js';
 import { readSnapshot } from '../../../../chat/store-access/read-rows.js';
 import { RowFollower } from '../../../../chat/tasks/row-follower.js';
 import type { Background } from '../../../../chat/tasks/background.js';
-import { loginOf } from '../../../../model/content/mail-server.js';
-import type { MailServer } from '../../../../model/content/mail-server.js';
+import { loginOf, type MailServer } from '../../../../model/content/mail-server.js';
 import { minute } from '../../../../platform/time/durations.js';
 import type { Email, MailLogin, MailOptions, MailOutcome, MailService } from './mail-service.js';
-import { mailTables } from './mail-tables.js';
-import type { MailSecretRecord } from './mail-tables.js';
+import { mailTables, type MailSecretRecord } from './mail-tables.js';
 import { mailReasons } from './reasons.js';
 
 const places = [mailTables.server.at(), mailTables.serverPassword.at()] as const;

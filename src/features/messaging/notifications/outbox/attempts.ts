@@ -4,8 +4,7 @@ import type { Time } from '../../../../chat/context/types.js';
 import type { DeliveryMethod, DeliveryResult } from '../../../../model/content/urgent-timeline.js';
 import { minute } from '../../../../platform/time/durations.js';
 import type { Deliveries, Delivery } from './deliveries.js';
-import { afterLoss, retryDelay, ruleOf } from './kinds.js';
-import type { NotificationKind } from './kinds.js';
+import { afterLoss, retryDelay, ruleOf, type NotificationKind } from './kinds.js';
 
 /** Milliseconds between two polls for the state of an accepted send. */
 const followInterval = 10_000;

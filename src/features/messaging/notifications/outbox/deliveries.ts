@@ -5,8 +5,7 @@ import { readIntactRows, readRows } from '../../../../chat/store-access/read-row
 import { deleteRows, transact } from '../../../../chat/store-access/transaction.js';
 import { day } from '../../../../platform/time/durations.js';
 import { limits } from '../../../../storage/kv/limits.js';
-import { outboxTables } from './tables.js';
-import type { DeliveryRecord } from './tables.js';
+import { outboxTables, type DeliveryRecord } from './tables.js';
 
 const { delivery } = outboxTables;
 

@@ -1,6 +1,5 @@
 import type { DeliveryMethod } from '../../../../model/content/urgent-timeline.js';
-import { backOffDelay } from '../../../../platform/retry/back-off.js';
-import type { Schedule } from '../../../../platform/retry/back-off.js';
+import { backOffDelay, type Schedule } from '../../../../platform/retry/back-off.js';
 import { day, hour, minute } from '../../../../platform/time/durations.js';
 
 /** When a failed delivery is tried again. Without a limit, it is retried for as long as its cause lasts. */

@@ -8,11 +8,9 @@ import { Job } from '../../../../platform/jobs/job.js';
 import { hour } from '../../../../platform/time/durations.js';
 import { outsideRequest, withReadBarrier } from '../../../../storage/kv/read-barrier.js';
 import type { Email, MailOutcome } from '../email/mail-service.js';
-import { Attempts } from './attempts.js';
-import type { Progress } from './attempts.js';
+import { Attempts, type Progress } from './attempts.js';
 import { Deliveries } from './deliveries.js';
-import { Dispatch } from './dispatch.js';
-import type { DispatchDependencies } from './dispatch.js';
+import { Dispatch, type DispatchDependencies } from './dispatch.js';
 import type { NotificationKind } from './kinds.js';
 import { SendQueues } from './send-queues.js';
 

@@ -1,7 +1,6 @@
 import { KeyedSemaphore } from '../../../../chat/concurrency/keyed-semaphore.js';
 import { Semaphore } from '../../../../chat/concurrency/semaphore.js';
-import { notificationKinds } from './kinds.js';
-import type { NotificationKind } from './kinds.js';
+import { notificationKinds, type NotificationKind } from './kinds.js';
 
 /** Requests at a time. Exchange Online takes three connections. */
 const maxPushes = 64;

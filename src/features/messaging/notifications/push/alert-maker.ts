@@ -26,8 +26,7 @@ import type { News } from './push-audience.js';
 import { pushContent } from './push-content.js';
 import { adds, mentionedBy } from './push-events.js';
 import { pushPlace, pushThread } from './push-thread.js';
-import { pushTables } from './push-tables.js';
-import type { AlertRecord, Device, PushSubscriptionRecord } from './push-tables.js';
+import { pushTables, type AlertRecord, type Device, type PushSubscriptionRecord } from './push-tables.js';
 
 /** Number of messages before a deleted one among which the device's next notification is looked for. */
 const before = 20;

@@ -5,8 +5,7 @@ import type { PushPayload } from '../../../../model/push-payload.js';
 import { encodePayload } from './encode-payload.js';
 import type { PushMessage, PushOutcome, PushServices } from './push-service.js';
 import type { PushStore } from './push-store.js';
-import { pushTables } from './push-tables.js';
-import type { Device, PushSubscriptionRecord } from './push-tables.js';
+import { pushTables, type Device, type PushSubscriptionRecord } from './push-tables.js';
 
 const maxDevices = 10;
 

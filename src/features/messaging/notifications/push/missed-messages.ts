@@ -3,8 +3,7 @@ import { readEntryPages } from '../../../../chat/membership/conversation-entries
 import { read } from '../../../../chat/store-access/read-rows.js';
 import { tables } from '../../../../chat/tables/tables.js';
 import type { Store } from '../../../../storage/kv/store.js';
-import { messageEvent } from './push-events.js';
-import type { PushEvent } from './push-events.js';
+import { messageEvent, type PushEvent } from './push-events.js';
 
 /** Number of a conversation's messages that are looked at, from the newest one back. */
 const most = 50;

@@ -12,8 +12,7 @@ import { notificationLevel } from '../../../../model/notification-level.js';
 import type { Store } from '../../../../storage/kv/store.js';
 import { shouldNotify } from '../content/reply-alerts.js';
 import type { MentionTargets } from './push-events.js';
-import { pushTables } from './push-tables.js';
-import type { Device } from './push-tables.js';
+import { pushTables, type Device } from './push-tables.js';
 
 /** A person with devices, and the number by which messages of the conversation refer to it. */
 export type Listener = { readonly accountId: string; readonly number: number };

@@ -1,9 +1,7 @@
 import type { Message } from '../../../../chat/context/types.js';
 import { summaryText } from '../../../../model/content/content-summary.js';
-import { serverMessages } from '../../../../model/i18n/server-messages.js';
-import type { ServerLanguage } from '../../../../model/i18n/server-messages.js';
-import { firstWords } from '../../../../model/markup/plain-text.js';
-import type { MentionNames } from '../../../../model/markup/plain-text.js';
+import { serverMessages, type ServerLanguage } from '../../../../model/i18n/server-messages.js';
+import { firstWords, type MentionNames } from '../../../../model/markup/plain-text.js';
 import type { PushPayload } from '../../../../model/push-payload.js';
 import { summaryOf } from '../content/summary-of.js';
 import { withTitle } from '../content/with-title.js';

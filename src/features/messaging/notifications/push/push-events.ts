@@ -5,8 +5,7 @@ import { tables } from '../../../../chat/tables/tables.js';
 import type { MessageRecord } from '../../../../chat/tables/message-record.js';
 import { isEncryptedDirect } from '../../../../model/content/encryption.js';
 import type { Change, ChangeBatch } from '../../../../storage/kv/store.js';
-import { pushTables } from './push-tables.js';
-import type { Device } from './push-tables.js';
+import { pushTables, type Device } from './push-tables.js';
 
 /** Numbers of the group's members whom a message mentions or answers; 0: everybody. */
 export type MentionTargets = readonly number[];

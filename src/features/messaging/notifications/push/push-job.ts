@@ -2,20 +2,16 @@ import { randomUUID } from 'node:crypto';
 import type { Core } from '../../../../chat/chat-host.js';
 import { importUnfinished } from '../../../../chat/store-access/import-state.js';
 import { readRow, readRowPages } from '../../../../chat/store-access/read-rows.js';
-import { Job } from '../../../../platform/jobs/job.js';
-import type { JobResult } from '../../../../platform/jobs/job.js';
+import { Job, type JobResult } from '../../../../platform/jobs/job.js';
 import { StoreError } from '../../../../storage/kv/store-error.js';
 import type { ChangeBatch } from '../../../../storage/kv/store.js';
 import { missedMessages } from './missed-messages.js';
 import { PushAudience } from './push-audience.js';
-import { pushEvents } from './push-events.js';
-import type { PushEvent } from './push-events.js';
+import { pushEvents, type PushEvent } from './push-events.js';
 import { PushFanOut } from './push-fan-out.js';
 import { PushJournal } from './push-journal.js';
-import { PushSender } from './push-sender.js';
-import type { PushSenderDependencies } from './push-sender.js';
-import { pushTables } from './push-tables.js';
-import type { Device } from './push-tables.js';
+import { PushSender, type PushSenderDependencies } from './push-sender.js';
+import { pushTables, type Device } from './push-tables.js';
 
 /** Milliseconds between checks whose turn it is. */
 const interval = 500;

@@ -1,8 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ChatContext } from '../../../../chat/context/chat-context.js';
 import { readRow } from '../../../../chat/store-access/read-rows.js';
-import { tryTransact } from '../../../../chat/store-access/transaction.js';
-import type { Transaction } from '../../../../chat/store-access/transaction.js';
+import { tryTransact, type Transaction } from '../../../../chat/store-access/transaction.js';
 import { pushTables } from './push-tables.js';
 
 /** Number of writes per commit. */

@@ -9,12 +9,10 @@ import { withReadBarrier } from '../../../../storage/kv/read-barrier.js';
 import type { AlertMaker } from './alert-maker.js';
 import { encodePayload } from './encode-payload.js';
 import type { PushJournal } from './push-journal.js';
-import { PushQueue, lifetime, nameOf } from './push-queue.js';
-import type { Task } from './push-queue.js';
+import { PushQueue, lifetime, nameOf, type Task } from './push-queue.js';
 import type { PushServices, PushSubscription } from './push-service.js';
 import type { PushStore } from './push-store.js';
-import { pushTables } from './push-tables.js';
-import type { Device } from './push-tables.js';
+import { pushTables, type Device } from './push-tables.js';
 import { ringingState } from './ringing-state.js';
 
 /** Milliseconds that a device waits while the person uses another one. */

@@ -6,8 +6,7 @@ import { read, readRow } from '../../../../chat/store-access/read-rows.js';
 import { transact } from '../../../../chat/store-access/transaction.js';
 import type { Store } from '../../../../storage/kv/store.js';
 import type { PushKeyPair, PushServices, PushSubscription } from './push-service.js';
-import { pushTables } from './push-tables.js';
-import type { Device } from './push-tables.js';
+import { pushTables, type Device } from './push-tables.js';
 import { pushReasons } from './reasons.js';
 
 export type PushState = {

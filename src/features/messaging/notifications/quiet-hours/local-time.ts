@@ -1,8 +1,7 @@
 import type { Time } from '../../../../chat/context/types.js';
 import { day, minute } from '../../../../platform/time/durations.js';
 import { zoneOf } from '../../../../platform/time/time-zone.js';
-import { instantOf } from '../../../../platform/time/zone-offsets.js';
-import type { TimeZone } from '../../../../platform/time/zone-offsets.js';
+import { instantOf, type TimeZone } from '../../../../platform/time/zone-offsets.js';
 
 /** Converts between times and what clocks in a time zone show, also around changes to summer time. */
 export class LocalTime {

@@ -8,11 +8,9 @@ import { firstSchemaWith, requireSchema } from '../../../../chat/store-access/sc
 import { tables } from '../../../../chat/tables/tables.js';
 import type { QuietHours } from '../../../../model/quiet/quiet-hours.js';
 import { week } from '../../../../platform/time/durations.js';
-import { changedQuiet, decodeHours } from './quiet-changes.js';
-import type { QuietChange } from './quiet-changes.js';
+import { changedQuiet, decodeHours, type QuietChange } from './quiet-changes.js';
 import { QuietPeriods } from './quiet-periods.js';
-import { neverQuiet, quietTables } from './quiet-tables.js';
-import type { QuietRecord } from './quiet-tables.js';
+import { neverQuiet, quietTables, type QuietRecord } from './quiet-tables.js';
 
 /**
  * Stores people's quiet hours: one record for each, which notifications and mail read together with the messages. Whether a

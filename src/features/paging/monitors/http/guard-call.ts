@@ -5,8 +5,7 @@ import type { Reply } from '../../../../rpc/http/replies.js';
 import { maxBodyBytes } from '../../../../rpc/http/request-body.js';
 import type { HeartbeatCall } from '../heartbeat-rules.js';
 import type { Credentials, RefusedCalls } from '../refused-calls.js';
-import { readCallBody } from './call-body.js';
-import type { CallBody } from './call-body.js';
+import { readCallBody, type CallBody } from './call-body.js';
 
 type Context = HttpContext<{ readonly refusedCalls: RefusedCalls }>;
 

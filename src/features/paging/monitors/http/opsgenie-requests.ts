@@ -1,19 +1,15 @@
 import { randomUUID } from 'node:crypto';
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:http';
 import type { ChatError } from '../../../../chat/errors/chat-error.js';
-import { endpoint } from '../../../../rpc/http/endpoint.js';
-import type { HttpContext } from '../../../../rpc/http/endpoint.js';
-import { jsonReply, send } from '../../../../rpc/http/replies.js';
-import type { Reply } from '../../../../rpc/http/replies.js';
+import { endpoint, type HttpContext } from '../../../../rpc/http/endpoint.js';
+import { jsonReply, send, type Reply } from '../../../../rpc/http/replies.js';
 import { maxBodyBytes } from '../../../../rpc/http/request-body.js';
 import type { HeartbeatCalls } from '../heartbeat-calls.js';
 import type { HeartbeatCall } from '../heartbeat-rules.js';
 import type { NamedHeartbeats } from '../named-heartbeats.js';
 import type { RefusedCalls } from '../refused-calls.js';
-import { isResolution } from './call-body.js';
-import type { CallBody } from './call-body.js';
-import { guardCall } from './guard-call.js';
-import type { ReadBody } from './guard-call.js';
+import { isResolution, type CallBody } from './call-body.js';
+import { guardCall, type ReadBody } from './guard-call.js';
 import { isLinkPreview, previewRefusal } from './link-preview.js';
 
 type Context = HttpContext<{

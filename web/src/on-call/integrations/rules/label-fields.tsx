@@ -1,6 +1,9 @@
 import { useId } from 'react';
-import { ruleLimits } from '../../../../../src/model/content/integrations.js';
-import type { AlertLabel, LabelCondition } from '../../../../../src/model/content/integrations.js';
+import {
+  ruleLimits,
+  type AlertLabel,
+  type LabelCondition,
+} from '../../../../../src/model/content/integrations.js';
 import { t } from '../../../i18n/translate.js';
 import { Button } from '../../../ui/controls/button.js';
 import { IconButton } from '../../../ui/controls/icon-button.js';

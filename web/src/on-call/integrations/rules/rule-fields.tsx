@@ -1,5 +1,10 @@
-import { alertSeverities, ruleActions, ruleHours } from '../../../../../src/model/content/integrations.js';
-import type { AlertLabel, AlertSeverity } from '../../../../../src/model/content/integrations.js';
+import {
+  alertSeverities,
+  ruleActions,
+  ruleHours,
+  type AlertLabel,
+  type AlertSeverity,
+} from '../../../../../src/model/content/integrations.js';
 import { t } from '../../../i18n/translate.js';
 import { SelectField } from '../../../ui/controls/select-field.js';
 import field from '../../../ui/controls/text-field.module.css';
@@ -7,8 +12,7 @@ import check from '../../../ui/styles/check.module.css';
 import { SpanField } from '../../monitors/span-field.js';
 import editor from '../../schedules/editor/editor.module.css';
 import { LabelFields } from './label-fields.js';
-import { validityOf } from './rules-draft.js';
-import type { RuleDraft } from './rules-draft.js';
+import { validityOf, type RuleDraft } from './rules-draft.js';
 import styles from './rules.module.css';
 
 type RuleFieldsProps = {

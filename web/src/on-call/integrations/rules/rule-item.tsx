@@ -3,8 +3,7 @@ import { t } from '../../../i18n/translate.js';
 import { IconButton } from '../../../ui/controls/icon-button.js';
 import { ChevronDownIcon, ChevronUpIcon, EditIcon, TrashIcon } from '../../../ui/icons/icons.js';
 import { actionText, conditionsText } from './rule-text.js';
-import { isComplete, ruleOf } from './rules-draft.js';
-import type { RuleDraft } from './rules-draft.js';
+import { isComplete, ruleOf, type RuleDraft } from './rules-draft.js';
 import styles from './rules.module.css';
 
 type RuleItemProps = {

@@ -1,11 +1,12 @@
 // The editor's fields, and how they map to an integration's rules.
 import { usesWorkingHours } from '../../../../../src/client/integrations/integration-facts.js';
-import { ruleLimits } from '../../../../../src/model/content/integrations.js';
-import type { AlertRule, AlertRules } from '../../../../../src/model/content/integrations.js';
-import { secondsOf, spanOf } from '../../monitors/span-field.js';
-import type { Span } from '../../monitors/span-field.js';
-import { hoursOf, presets, restrictionsOf } from '../../schedules/editor/schedule-draft.js';
-import type { HoursDraft } from '../../schedules/editor/schedule-draft.js';
+import {
+  ruleLimits,
+  type AlertRule,
+  type AlertRules,
+} from '../../../../../src/model/content/integrations.js';
+import { secondsOf, spanOf, type Span } from '../../monitors/span-field.js';
+import { hoursOf, presets, restrictionsOf, type HoursDraft } from '../../schedules/editor/schedule-draft.js';
 
 export type RuleDraft = Omit<AlertRule, 'waitSeconds' | 'resolveAfterSeconds'> & {
   /** Tells rules apart while they move. */

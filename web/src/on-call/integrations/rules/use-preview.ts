@@ -1,10 +1,10 @@
 import { useCallback, useEffect, useState } from 'react';
 import type { ChatClient } from '../../../../../src/client/chat-client.js';
-import { IntegrationClient } from '../../../../../src/client/integrations/integration-client.js';
-import type {
-  AlertRules,
-  Integration,
-  PreviewedAlert,
+import {
+  IntegrationClient,
+  type AlertRules,
+  type Integration,
+  type PreviewedAlert,
 } from '../../../../../src/client/integrations/integration-client.js';
 import { usePolledData } from '../../../session/use-polled-data.js';
 

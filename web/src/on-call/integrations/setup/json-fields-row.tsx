@@ -1,7 +1,9 @@
 import { useCallback, useState } from 'react';
 import type { ChatClient } from '../../../../../src/client/chat-client.js';
-import { IntegrationClient } from '../../../../../src/client/integrations/integration-client.js';
-import type { Integration } from '../../../../../src/client/integrations/integration-client.js';
+import {
+  IntegrationClient,
+  type Integration,
+} from '../../../../../src/client/integrations/integration-client.js';
 import { t } from '../../../i18n/translate.js';
 import { usePolledData } from '../../../session/use-polled-data.js';
 import { Button } from '../../../ui/controls/button.js';

@@ -1,7 +1,6 @@
 import { useState } from 'react';
 import type { Integration } from '../../../../../src/client/integrations/integration-client.js';
-import { UrgentClient } from '../../../../../src/client/rpc/urgent-client.js';
-import type { Urgent } from '../../../../../src/client/rpc/urgent-client.js';
+import { UrgentClient, type Urgent } from '../../../../../src/client/rpc/urgent-client.js';
 import type { Message } from '../../../../../src/client/types.js';
 import { Timeline } from '../../../conversation/urgent/timeline-dialog.js';
 import { t } from '../../../i18n/translate.js';

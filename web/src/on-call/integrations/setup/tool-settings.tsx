@@ -8,8 +8,7 @@ import { SelectField } from '../../../ui/controls/select-field.js';
 import { Notice } from '../../../ui/feedback/notice.js';
 import { Copyable } from '../../../ui/layout/copyable.js';
 import { SnsConfirmation } from '../shared/integration-status.js';
-import { snippetsOf, toolName, tools } from './tools.js';
-import type { Tool } from './tools.js';
+import { snippetsOf, toolName, tools, type Tool } from './tools.js';
 
 type ToolSettingsProps = {
   readonly tool: Tool;

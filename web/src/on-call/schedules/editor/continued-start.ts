@@ -1,7 +1,6 @@
 // A layer's turns are counted from its start, modulo the number of people. After an edit, the same start would put
 // somebody else on call, so the editor moves the start by whole turns. Readings are local times, in milliseconds as if UTC.
-import { minutesPerWeek } from '../../../../../src/model/content/on-call.js';
-import type { Layer } from '../../../../../src/model/content/on-call.js';
+import { minutesPerWeek, type Layer } from '../../../../../src/model/content/on-call.js';
 import { day, hour, minute } from '../../../../../src/platform/time/durations.js';
 import { zonedText } from '../../../../../src/platform/time/zoned-text.js';
 

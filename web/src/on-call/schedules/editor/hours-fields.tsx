@@ -10,8 +10,7 @@ import { weekdays } from '../shifts/days.js';
 import parts from '../shifts/parts.module.css';
 import { localText, weekdayName } from '../shifts/shift-text.js';
 import styles from './editor.module.css';
-import { hoursOf, restrictionsOf } from './schedule-draft.js';
-import type { HoursDraft, WeekTime } from './schedule-draft.js';
+import { hoursOf, restrictionsOf, type HoursDraft, type WeekTime } from './schedule-draft.js';
 
 type HoursProps = {
   readonly draft: HoursDraft;

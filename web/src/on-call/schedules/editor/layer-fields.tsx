@@ -11,8 +11,7 @@ import { handoffText } from '../shifts/shift-text.js';
 import styles from './editor.module.css';
 import { HoursFields } from './hours-fields.js';
 import { PeopleList } from './people-list.js';
-import { canSkip, layerOf, startDateOf, turnHoursOf, unitHours } from './schedule-draft.js';
-import type { LayerDraft } from './schedule-draft.js';
+import { canSkip, layerOf, startDateOf, turnHoursOf, unitHours, type LayerDraft } from './schedule-draft.js';
 
 type LayerProps = { readonly layer: LayerDraft; readonly onChange: (change: Partial<LayerDraft>) => void };
 

@@ -1,8 +1,17 @@
 import { expect, it } from 'vitest';
 import type { Layer, Schedule, WeeklyWindow } from '../../../../../src/model/content/on-call.js';
 import { fieldValue } from '../../../../../src/platform/time/device-clock.js';
-import { draftOf, editOf, newDraft, newLayer, presets, settingsOf, startDateOf } from './schedule-draft.js';
-import type { LayerDraft, ScheduleDraft } from './schedule-draft.js';
+import {
+  draftOf,
+  editOf,
+  newDraft,
+  newLayer,
+  presets,
+  settingsOf,
+  startDateOf,
+  type LayerDraft,
+  type ScheduleDraft,
+} from './schedule-draft.js';
 
 const settings = { name: 'primary', timeZone: 'Europe/Berlin', owners: ['ann'] };
 const layer: Layer = {

@@ -4,17 +4,14 @@ import {
   minutesPerWeek,
   restrictionPresets,
   scheduleLimits,
-} from '../../../../../src/model/content/on-call.js';
-import type {
-  Layer,
-  Schedule,
-  ScheduleSettings,
-  WeeklyWindow,
+  type Layer,
+  type Schedule,
+  type ScheduleSettings,
+  type WeeklyWindow,
 } from '../../../../../src/model/content/on-call.js';
 import { fieldValue, timeOfField } from '../../../../../src/platform/time/device-clock.js';
 import { zonedText } from '../../../../../src/platform/time/zoned-text.js';
-import { continuedStart } from './continued-start.js';
-import type { ZonedLayer } from './continued-start.js';
+import { continuedStart, type ZonedLayer } from './continued-start.js';
 
 export const unitHours = { hours: 1, days: 24, weeks: 168 } as const;
 

@@ -1,7 +1,5 @@
-import { useEffect, useState } from 'react';
-import type { ReactNode, SubmitEvent } from 'react';
-import { scheduleLimits } from '../../../../../src/model/content/on-call.js';
-import type { Schedule } from '../../../../../src/model/content/on-call.js';
+import { useEffect, useState, type ReactNode, type SubmitEvent } from 'react';
+import { scheduleLimits, type Schedule } from '../../../../../src/model/content/on-call.js';
 import { askBeforeLeaving } from '../../../browser/ask-before-leaving.js';
 import { t } from '../../../i18n/translate.js';
 import { go } from '../../../navigation/route.js';
@@ -22,8 +20,15 @@ import { useOnCall } from '../shifts/use-on-call.js';
 import styles from './editor.module.css';
 import { LayerDates, LayerFields, Option } from './layer-fields.js';
 import { PeopleList } from './people-list.js';
-import { draftOf, editOf, effectiveTimeOf, moved, newLayer } from './schedule-draft.js';
-import type { LayerDraft, ScheduleDraft } from './schedule-draft.js';
+import {
+  draftOf,
+  editOf,
+  effectiveTimeOf,
+  moved,
+  newLayer,
+  type LayerDraft,
+  type ScheduleDraft,
+} from './schedule-draft.js';
 import { SchedulePreview } from './schedule-preview.js';
 import { TimingFields } from './timing-fields.js';
 

@@ -5,8 +5,7 @@ import { RadioGroup } from '../../../ui/controls/radio-group.js';
 import { TextField } from '../../../ui/controls/text-field.js';
 import { zoneNote } from '../shifts/shift-text.js';
 import { useMinute } from '../../../ui/time/use-minute.js';
-import { effectiveTimeOf, timingOf } from './schedule-draft.js';
-import type { ScheduleDraft } from './schedule-draft.js';
+import { effectiveTimeOf, timingOf, type ScheduleDraft } from './schedule-draft.js';
 
 type TimingFieldsProps = {
   readonly draft: ScheduleDraft;

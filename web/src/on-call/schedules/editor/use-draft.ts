@@ -4,8 +4,7 @@ import { go } from '../../../navigation/route.js';
 import { ownZone } from '../../../notifications/quiet-hours/use-quiet.js';
 import type { OpenSession } from '../../../session/app.js';
 import { useSession } from '../../../session/session-context.js';
-import { draftOf, newDraft } from './schedule-draft.js';
-import type { ScheduleDraft } from './schedule-draft.js';
+import { draftOf, newDraft, type ScheduleDraft } from './schedule-draft.js';
 
 /** Open editors by the schedule's name, which is empty for a new one. They outlast a visit to a conversation. */
 const all = new WeakMap<OpenSession['model'], Map<string, ScheduleDraft>>();

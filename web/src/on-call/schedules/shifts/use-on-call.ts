@@ -1,16 +1,17 @@
 import { useEffect, useMemo, useState } from 'react';
-import { calendarsAt } from '../../../../../src/client/offline-copy/on-call-copy.js';
-import type { OnCallCopy } from '../../../../../src/client/offline-copy/on-call-copy.js';
-import { OnCallClient } from '../../../../../src/client/rpc/on-call-client.js';
-import type { Schedule, ScheduleCalendar } from '../../../../../src/client/rpc/on-call-client.js';
+import { calendarsAt, type OnCallCopy } from '../../../../../src/client/offline-copy/on-call-copy.js';
+import {
+  OnCallClient,
+  type Schedule,
+  type ScheduleCalendar,
+} from '../../../../../src/client/rpc/on-call-client.js';
 import { isRetried } from '../../../../../src/client/state/live-list.js';
 import { serverClock } from '../../../../../src/client/transport/server-clock.js';
 import type { Time } from '../../../../../src/client/types.js';
 import { hour, minute } from '../../../../../src/platform/time/durations.js';
 import { t } from '../../../i18n/translate.js';
 import { useChat, useSession } from '../../../session/session-context.js';
-import { useLiveList } from '../../../session/use-live-list.js';
-import type { ListSource } from '../../../session/use-live-list.js';
+import { useLiveList, type ListSource } from '../../../session/use-live-list.js';
 import { usePolling } from '../../../session/use-polling.js';
 import { useMinute } from '../../../ui/time/use-minute.js';
 import { useSavedShifts } from './use-saved-shifts.js';

@@ -1,6 +1,5 @@
 import { useEffect, useState } from 'react';
-import { readOnCallCopy } from '../../../../../src/client/offline-copy/on-call-copy.js';
-import type { OnCallCopy } from '../../../../../src/client/offline-copy/on-call-copy.js';
+import { readOnCallCopy, type OnCallCopy } from '../../../../../src/client/offline-copy/on-call-copy.js';
 import { copyStoreOf, isCopyOn, onCopyChange } from '../../../offline-copy/page-copy.js';
 import { useSession } from '../../../session/session-context.js';
 

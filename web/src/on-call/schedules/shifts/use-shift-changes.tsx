@@ -1,5 +1,4 @@
-import { useState } from 'react';
-import type { ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
 import { ClientError } from '../../../../../src/client/client-error.js';
 import type { NewOverride, Override, Schedule, Shift } from '../../../../../src/client/rpc/on-call-client.js';
 import { t } from '../../../i18n/translate.js';
@@ -9,8 +8,7 @@ import { changeProblem } from '../../../ui/feedback/error-text.js';
 import { showToast } from '../../../ui/feedback/toast.js';
 import { Dialog } from '../../../ui/layout/dialog.js';
 import choice from '../../../ui/styles/choice.module.css';
-import { OverrideDialog } from './override-dialog.js';
-import type { OverrideStart } from './override-dialog.js';
+import { OverrideDialog, type OverrideStart } from './override-dialog.js';
 import { useOnCall } from './use-on-call.js';
 
 export type ShiftChanges = {

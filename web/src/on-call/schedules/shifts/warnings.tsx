@@ -1,5 +1,4 @@
-import { useState } from 'react';
-import type { ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
 import type { Schedule, ScheduleWarning } from '../../../../../src/client/rpc/on-call-client.js';
 import type { Time } from '../../../../../src/client/types.js';
 import { t } from '../../../i18n/translate.js';

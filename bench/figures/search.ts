@@ -85,7 +85,10 @@ export const search: Figure = {
       rows.push(growth(bytesIn(join(folder, 'search')) / many, before / many));
       const one = await callTimes(calls, async (i) =>
         filler.chat.search.find(caller, {
-          ...{ query: turn(dictionary, i * 37), pageSize: 20, pageToken: '', conversationId: group },
+          query: turn(dictionary, i * 37),
+          pageSize: 20,
+          pageToken: '',
+          conversationId: group,
         }),
       );
       rows.push(limited('a search in a group, slowest twentieth', 'ms', slowest(one), 50));

@@ -21,7 +21,10 @@ export function writeSlackTeam(folder: string, count: number): void {
   const write = (name: string, value: unknown) =>
     writeFileSync(join(folder, name), JSON.stringify(value, undefined, 4));
   const channels = Array.from({ length: 1 + people / 5 }, (_, i) => ({
-    ...{ id: `C${i}`, name: `channel-${i}`, created: start, creator: user(7 * i) },
+    id: `C${i}`,
+    name: `channel-${i}`,
+    created: start,
+    creator: user(7 * i),
     members: some(7 * i, i === 0 ? people : 30),
   }));
   const directs = Array.from({ length: people }, (_, i) => ({
@@ -82,7 +85,11 @@ function messageOf(number: number, ofDay: number, time: number, members: readonl
       : []),
   ];
   return {
-    ...{ type: 'message', user: person(0), ts: ts(ofDay), text, team: 'T1' },
+    type: 'message',
+    user: person(0),
+    ts: ts(ofDay),
+    text,
+    team: 'T1',
     blocks: [{ type: 'rich_text', elements: [{ type: 'rich_text_section', elements }] }],
     ...([4, 6, 7].includes(kind) && { thread_ts: ts(ofDay - kind + 4) }),
     ...(kind === 9 && {

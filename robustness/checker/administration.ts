@@ -80,7 +80,9 @@ function standingsOf(history: History): Map<string, Standing> {
       continue;
     if (outcome === 'refused') continue;
     const standing = standings.get(request.username) ?? {
-      ...{ disabled: new Switch(), administrator: new Switch(), disablings: [] },
+      disabled: new Switch(),
+      administrator: new Switch(),
+      disablings: [],
     };
     standings.set(request.username, standing).set(ids.get(request.username) ?? '', standing);
     const span = { start, end: outcome === 'ok' ? call.end : Infinity };

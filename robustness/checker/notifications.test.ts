@@ -4,7 +4,12 @@ import { checkNotifications } from './notifications.js';
 
 const sent = [1, 2, 3].map((seq) => ({ conversation: 'g', seq, text: `text ${seq}`, begun: seq * 10_000 }));
 const taken = (seq: number, at: number, person = 'ann') => ({
-  ...{ person, conversation: 'g', seq, text: `text ${seq}`, quiet: false, at },
+  person,
+  conversation: 'g',
+  seq,
+  text: `text ${seq}`,
+  quiet: false,
+  at,
 });
 const right: NotificationHistory = {
   sent,

@@ -15,7 +15,9 @@ export function checkOutages(history: History, size: number, findings: Findings)
     const isInTime = (time: number): boolean => time > to && time <= due;
     const add = (what: string): void =>
       findings.add({
-        ...{ promise: 'G19', kind: 'slow-return', at: to },
+        promise: 'G19',
+        kind: 'slow-return',
+        at: to,
         what: `${what} within ${returnLimit / 1_000} s after an outage of ${Math.round((to - from) / 1_000)} s`,
       });
     for (let node = 0; node < size; node += 1) {

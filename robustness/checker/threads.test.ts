@@ -50,7 +50,8 @@ function look(seen: Partial<SeenThread> = {}, account = 'ann'): Step {
 }
 
 const news = (threads: number, unread = 0): Step => ({
-  ...{ account: 'ann', call: { op: 'lookAtNews' } },
+  account: 'ann',
+  call: { op: 'lookAtNews' },
   result: { news: { threads, unread } },
 });
 const read: Step = { account: 'ann', call: { op: 'readThread', thread: 2, seq: 3 } };

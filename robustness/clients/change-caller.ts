@@ -20,7 +20,9 @@ export class ChangeCaller {
       method: MessageService.method.sendMessage,
       request: {
         target: targetOf(to),
-        ...{ text, clientMessageId, replyToSeq: BigInt(replyTo) },
+        text,
+        clientMessageId,
+        replyToSeq: BigInt(replyTo),
       },
       result: ({ message: seen }) => ({ states: seen ? [seenState(seen)] : [] }),
     });
@@ -71,7 +73,8 @@ export class ChangeCaller {
       method: MessageService.method.listMessages,
       request: {
         target: { case: 'conversationId', value: conversation },
-        ...{ pageSize: size, afterSeq: BigInt(after) },
+        pageSize: size,
+        afterSeq: BigInt(after),
       },
       result: ({ messages, nextPageToken }) => ({
         states: messages.map(seenState),
@@ -142,7 +145,12 @@ export function seenState(message: Message): SeenState {
   return {
     conversation: conversationId,
     seq: Number(seq),
-    ...{ senderId, clientMessageId, text, deleted, replyTo: Number(replyToSeq), pinned },
+    senderId,
+    clientMessageId,
+    text,
+    deleted,
+    replyTo: Number(replyToSeq),
+    pinned,
     reactions: message.reactions.map(({ emoji, count, own }) => ({ emoji, count, own })),
   };
 }

@@ -46,7 +46,10 @@ export class ChangeFollower extends Follower {
       case 'messageMarked': {
         const { conversationId, seq, pinned, reactions, reacted } = event.value;
         return {
-          ...{ kind: 'marked', conversation: conversationId, seq: Number(seq), pinned },
+          kind: 'marked',
+          conversation: conversationId,
+          seq: Number(seq),
+          pinned,
           reactions: reactions.map(({ emoji, count }) => ({ emoji, count })),
           reacted: reacted.map(({ emoji, accountId, removed }) => ({ emoji, account: accountId, removed })),
         };

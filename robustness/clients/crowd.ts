@@ -114,7 +114,9 @@ export class Crowd {
     this.administrator = new Administrator({
       caller: new Caller(`${name}.administrator`, recorder),
       admin: new AdminCaller(`${name}.administrator`, recorder),
-      ...{ recorder, owner: setup.owner, subject: setup.subject },
+      recorder,
+      owner: setup.owner,
+      subject: setup.subject,
       nodes: new NodeChoice(own, addresses.length),
       random: own,
     });

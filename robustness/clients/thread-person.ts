@@ -74,12 +74,12 @@ export class ThreadPerson {
       request: { conversationId: this.conversationId, threadSeq: BigInt(thread), pageSize: 200 },
       result: ({ thread: seen, messages, nextPageToken }) => ({
         thread: {
-          ...{ answerCount: seen?.answerCount ?? -1, following: seen?.following ?? false },
-          ...{
-            readSeq: Number(seen?.readSeq),
-            unread: seen?.unreadCount ?? -1,
-            mentions: seen?.mentionCount ?? -1,
-          },
+          answerCount: seen?.answerCount ?? -1,
+          following: seen?.following ?? false,
+
+          readSeq: Number(seen?.readSeq),
+          unread: seen?.unreadCount ?? -1,
+          mentions: seen?.mentionCount ?? -1,
           ...(nextPageToken === '' && { answers: messages.map(({ seq }) => Number(seq)) }),
         },
       }),

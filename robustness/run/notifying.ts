@@ -113,8 +113,12 @@ export class Notifying {
     const taken = all
       .flatMap(({ name, device }) =>
         device.pushed.map(({ payload, time }) => ({
-          ...{ person: name, conversation: payload.id, seq: payload.seq, text: payload.text },
-          ...{ quiet: payload.quiet ?? false, at: time },
+          person: name,
+          conversation: payload.id,
+          seq: payload.seq,
+          text: payload.text,
+          quiet: payload.quiet ?? false,
+          at: time,
         })),
       )
       .sort((a, b) => a.at - b.at);

@@ -270,7 +270,8 @@ export class Round {
         ...identity,
         conversations: changing.filter((one) => one.people.includes(identity.username)).map(({ id }) => id),
       })),
-      ...{ owner, subject: subjects[index] ?? owner },
+      owner,
+      subject: subjects[index] ?? owner,
       pause: pause * slowdown,
     }));
     const until = moment() + duration;
@@ -293,7 +294,10 @@ export class Round {
     const lasts = await sendLastToGroups(groupCaller, logins, groups);
     const changed = await postLast(changeCaller, editorLogins, changing);
     const answers = await this.clients.all(() => ({
-      ...{ order: 'finish', conversations, groups: lasts, changing: changed },
+      order: 'finish',
+      conversations,
+      groups: lasts,
+      changing: changed,
     }));
     for (const { missing = [] } of answers) {
       this.trouble.push(

@@ -300,7 +300,9 @@ export class ChatClient extends ServiceClient {
     const { token, remembered, recoveryCodes } = reply;
     const { latest: rewind } = this.rewinds;
     return {
-      ...{ account, remembered, recoveryCodes },
+      account,
+      remembered,
+      recoveryCodes,
       saved: { username, accountId, token, servers: this.servers, ...(rewind && { rewind }) },
     };
   }

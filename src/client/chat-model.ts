@@ -184,7 +184,10 @@ export class ChatModel {
     };
     this.marks = new ReadMarks({ clock: client.clock, markRead }, signal);
     this.threads = new ThreadStates({
-      ...{ calls: client.threads, list: this.list, marks: this.marks, signal },
+      calls: client.threads,
+      list: this.list,
+      marks: this.marks,
+      signal,
       used: () => this.timelines.threadKeys,
       onChange: () => {
         this.changed();

@@ -206,7 +206,13 @@ export class Timeline {
     if (isSame && areSame(quoted, kept.timeline.quoted) && areSame(threads, kept.timeline.threads))
       return kept.timeline;
     const timeline = {
-      ...{ conversationId: id, threadSeq, username, ...parts, place, quoted, threads },
+      conversationId: id,
+      threadSeq,
+      username,
+      ...parts,
+      place,
+      quoted,
+      threads,
       ...(wasRead && { wasRead }),
     };
     this.kept = { state, latest, timeline };

@@ -20,7 +20,9 @@ it('needs only a target and a recipient, which can be post-quantum', async () =>
   const recipients = [recipient, await identityToRecipient(await generateHybridIdentity())];
   expect(read({ folder: '/srv/data-backups', recipients })).toEqual({
     target: { folder: '/srv/data-backups' },
-    ...{ recipients, interval: 86_400_000, timeOfDay: 10_800_000 },
+    recipients,
+    interval: 86_400_000,
+    timeOfDay: 10_800_000,
     keep: { last: 3, daily: 7, weekly: 4, monthly: 0 },
   });
 });

@@ -88,7 +88,8 @@ export function readFiles(
   if (!s3) return { file, person };
   const { endpoint, bucket, region, prefix, path_style: pathStyle, retire } = s3;
   return {
-    ...{ file, person },
+    file,
+    person,
     s3: { endpoint, bucket, region, prefix, pathStyle, retire, ...readCredentials(source, s3, env) },
   };
 }

@@ -116,15 +116,24 @@ export function readLdap(
         `must be a full DN, such as "cn=${key},ou=groups,dc=example,dc=org". With only a name, anyone who can create a group of that name elsewhere in the directory would get its role or channel.`,
       );
   return {
-    ...{ name, url, tls, bindDn, password, base, filter },
+    name,
+    url,
+    tls,
+    bindDn,
+    password,
+    base,
+    filter,
     rules: rulesOf(given.groups),
     ca: ca === undefined ? undefined : resolve(ca),
     attributes: {
-      ...{ username: attributes.username, displayName: attributes.display_name },
-      ...{ id: attributes.id, groups: attributes.groups },
+      username: attributes.username,
+      displayName: attributes.display_name,
+      id: attributes.id,
+      groups: attributes.groups,
     },
     groupBase: given.group_base,
-    ...{ newAccounts: given.new_accounts, mostLeavers: readMaxLeavers(given.max_leavers) },
+    newAccounts: given.new_accounts,
+    mostLeavers: readMaxLeavers(given.max_leavers),
   };
 }
 

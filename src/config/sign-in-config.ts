@@ -209,18 +209,24 @@ export function readSignIn(
         at: [...at, 'client_secret_file'],
       });
       return {
-        ...{ id, name, issuer, clientId: given.client_id, clientSecret, scopes, parameters },
-        ...{ usernameClaim: given.username_claim, groupsClaim: given.groups_claim },
+        id,
+        name,
+        issuer,
+        clientId: given.client_id,
+        clientSecret,
+        scopes,
+        parameters,
+        usernameClaim: given.username_claim,
+        groupsClaim: given.groups_claim,
         missingGroups: given.missing_groups,
         addsOfflineAccess: given.scopes === undefined,
         mostLeavers: readMaxLeavers(given.max_leavers),
-        ...{
-          rules: groups,
-          admits: admit,
-          newAccounts: given.new_accounts ?? (admit.length > 0 || !isPublic(issuer)),
-          isExclusive: given.exclusive,
-          suspends: given.suspend,
-        },
+
+        rules: groups,
+        admits: admit,
+        newAccounts: given.new_accounts ?? (admit.length > 0 || !isPublic(issuer)),
+        isExclusive: given.exclusive,
+        suspends: given.suspend,
       };
     }),
   };

@@ -53,7 +53,10 @@ type About = z.infer<z.ZodObject<typeof about>>;
 
 export function describeFile([id, name, media, size, width, height, preview, kind]: AttachedFile): About {
   return {
-    ...{ id, name, media, size },
+    id,
+    name,
+    media,
+    size,
     ...(width > 0 && { width }),
     ...(height > 0 && { height }),
     ...(preview === 1 && { preview: true }),

@@ -241,7 +241,8 @@ export class ChatWiring {
         areRemovalsHeld: () =>
           this.parts.backend.cluster.conditions.all.some(({ id }) => id === removalsHeld),
       },
-      ...{ push, paging: this.paging },
+      push,
+      paging: this.paging,
       saveContacts: this.parts.saveContacts,
       outageAlerts: {
         alertWebhook: config.alertWebhook !== undefined,

@@ -50,7 +50,8 @@ export async function runTerminal({
 
   const screen = new Screen(output, errorOutput);
   const app = new App({
-    ...{ logins, runnerFor },
+    logins,
+    runnerFor,
     size: () => screen,
     quit: () => leave(0),
     ring: () => screen.ring(),

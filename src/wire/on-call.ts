@@ -53,10 +53,14 @@ export function encodeSettings(settings: ScheduleSettings) {
 export function decodeSettings(settings: api.ScheduleSettings | undefined): ScheduleSettings {
   const { name = '', timeZone = '', layers = [], owners = [] } = settings ?? {};
   return {
-    ...{ name, timeZone, owners },
+    name,
+    timeZone,
+    owners,
     layers: layers.map(
       ({ people, start, turnHours, restrictions, from, end, alongside, skipsUncovered }) => ({
-        ...{ people, start, turnHours },
+        people,
+        start,
+        turnHours,
         restrictions: restrictions.map(({ startMinute, endMinute }) => [startMinute, endMinute] as const),
         ...(from !== '' && { from }),
         ...(end !== '' && { end }),
@@ -146,7 +150,10 @@ export function decodeSchedule(schedule: api.Schedule | undefined): Schedule {
     teams = [],
   } = schedule ?? {};
   return {
-    ...{ ...decodeSettings(settings), version, mayEdit, mayOverride },
+    ...decodeSettings(settings),
+    version,
+    mayEdit,
+    mayOverride,
     ...(current && { current: decodeShift(current) }),
     ...(next && { next: decodeShift(next) }),
     ...(own && { own: decodeShift(own) }),

@@ -14,8 +14,14 @@ it('five nodes share a certificate, renew it with two dead, and show it without 
   const pebble = await startPebble({ names: { [name]: hosts } });
   const [port = 0, webPort = 0, peerPort = 0, raftPort = 0] = await freePorts(4);
   const settings = {
-    ...{ url: `https://${name}`, acme: pebble.settings, refuse_when_cut_off: false, search: false },
-    ...{ port, web_port: webPort, peer_port: peerPort, distributed_mode: true },
+    url: `https://${name}`,
+    acme: pebble.settings,
+    refuse_when_cut_off: false,
+    search: false,
+    port,
+    web_port: webPort,
+    peer_port: peerPort,
+    distributed_mode: true,
     peers: Object.fromEntries(hosts.map((host, index) => [`node${index}`, `${host}:${raftPort}`])),
   };
   const nodes = await Promise.all(

@@ -26,7 +26,9 @@ it('five nodes answer DNS-01, and finish a renewal after the ordering node and a
   // Pebble asks only one server. This one passes on the values that all live nodes have.
   const source = {
     zone: () => ({
-      ...{ name: zone, current: true, caa: [] },
+      name: zone,
+      current: true,
+      caa: [],
       nodes: hosts.map((host, i) => ({
         id: `node${i}`,
         name: `node${i}.${zone}`,
@@ -44,8 +46,13 @@ it('five nodes answer DNS-01, and finish a renewal after the ordering node and a
   const pebble = await startPebble({ names: {}, resolver });
   const useResolver = `import dns from 'node:dns'; dns.setServers(['${resolver}']);`;
   const settings = {
-    ...{ url: `https://${zone}`, acme: pebble.settings, search: false },
-    ...{ port, web_port: webPort, peer_port: peerPort, distributed_mode: true },
+    url: `https://${zone}`,
+    acme: pebble.settings,
+    search: false,
+    port,
+    web_port: webPort,
+    peer_port: peerPort,
+    distributed_mode: true,
     peers: Object.fromEntries(hosts.map((host, i) => [`node${i}`, `${host}:${raftPort}`])),
   };
   const nodes = await Promise.all(

@@ -46,7 +46,11 @@ async function setUp() {
     const config = readConfig(path, {});
     assert(config.acme);
     const acme = await Acme.open({
-      ...{ config, settings: config.acme, own: undefined, logger, observer: new JobMetrics() },
+      config,
+      settings: config.acme,
+      own: undefined,
+      logger,
+      observer: new JobMetrics(),
       lookUp: async () => Promise.resolve(world.delegated ? [ownName] : []),
     });
     world.acme = acme;

@@ -24,7 +24,10 @@ it('a backup has the content of files, and says what could not be read', async (
   const content = randomBytes(700_000);
   const [kept, lost] = [await uploadTo(chat, ann, content), await uploadTo(chat, ann)];
   const { conversationId, seq } = await chat.messages.send(ann, {
-    ...{ target: { username: 'ben' }, text: '', clientMessageId: 'm', knownSeq: undefined },
+    target: { username: 'ben' },
+    text: '',
+    clientMessageId: 'm',
+    knownSeq: undefined,
     fileIds: [kept.id, lost.id],
   });
   for await (const { name } of files.contents.list())
@@ -83,7 +86,10 @@ it('an export has files with their messages, and an import brings all of it into
   const { id: group } = await chat.groups.create(ann, groupOf({ handle: 'ops', usernames: ['ben'] }));
   const send = async (target: Target, fileIds: readonly string[]) =>
     chat.messages.send(ann, {
-      ...{ target, text: '', clientMessageId: fileIds.join(), knownSeq: undefined },
+      target,
+      text: '',
+      clientMessageId: fileIds.join(),
+      knownSeq: undefined,
       fileIds,
     });
   const { conversationId } = await send({ username: 'ben' }, [photo.id, empty.id]);

@@ -43,7 +43,18 @@ async function start({ pictures = noPictures, wrap = (store: Store) => store } =
   await sendMany(chat, [ann], group.id, 12);
   const placeOf = (message: Message) => ({ fileId: message.files?.[0]?.id ?? '', message });
   return {
-    ...{ store, contents, clock, chat, ann, ben, cat, group, bytes, sent, send, placeOf },
+    store,
+    contents,
+    clock,
+    chat,
+    ann,
+    ben,
+    cat,
+    group,
+    bytes,
+    sent,
+    send,
+    placeOf,
     pack: async () => {
       clock.now += 8 * day;
       await chat.packer.survey();

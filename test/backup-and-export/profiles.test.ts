@@ -91,8 +91,13 @@ it('an export has quiet hours', async () => {
   const [ann] = [await join('ann'), await join('ben')];
   const night = { days: [1, 7], start: 1_320, end: 420 };
   await chat.quiet.update(ann, {
-    ...{ timeZone: 'Europe/Berlin', hours: [night], addPeople: ['ben'], addWords: ['Fire'], mentions: true },
-    ...{ conversations: [{ conversationId: 'a'.repeat(22), hours: [night] }], until: 1_700_000_600_000 },
+    timeZone: 'Europe/Berlin',
+    hours: [night],
+    addPeople: ['ben'],
+    addWords: ['Fire'],
+    mentions: true,
+    conversations: [{ conversationId: 'a'.repeat(22), hours: [night] }],
+    until: 1_700_000_600_000,
   });
   const text = await exportText(store);
   const copy = await openStore();

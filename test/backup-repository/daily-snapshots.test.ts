@@ -55,7 +55,10 @@ async function threeDays() {
   }
   const world = { confirmed: true, wanted: true, roomFor: Infinity };
   const expiry = new SnapshotExpiry({
-    ...{ config, nodeId: 'a', logger: pino({ level: 'silent' }), areWanted: () => world.wanted },
+    config,
+    nodeId: 'a',
+    logger: pino({ level: 'silent' }),
+    areWanted: () => world.wanted,
     clock: {
       now: () => source.clock.time,
       confirmedNow: () => (world.confirmed ? source.clock.time : undefined),

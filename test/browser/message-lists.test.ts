@@ -20,7 +20,11 @@ async function start(name: string) {
   const group = await TalkingGroup.create(server().address, 'Club', [friend], [name]);
   const { page } = person;
   return {
-    ...{ person, page, group, friend, field: page.locator('[data-writing]') },
+    person,
+    page,
+    group,
+    friend,
+    field: page.locator('[data-writing]'),
     open: async (route: string) => page.evaluate(`location.hash = '#/${route}'`),
     row: (text: string) => page.locator('[data-pane=listed] > [data-seq]', { hasText: text }).first(),
   };

@@ -25,15 +25,24 @@ const browser = TestBrowser.use({ intercepts: true });
 const lastNight = timestampFromMs(Date.now() - 8 * 3_600_000);
 const warning = { severity: ConditionSeverity.WARNING, announced: true };
 const diskLow = {
-  ...{ ...warning, id: 'DISK_LOW', nodeId: 'beta', message: 'beta has less than 1 GB of free disk space.' },
+  ...warning,
+  id: 'DISK_LOW',
+  nodeId: 'beta',
+  message: 'beta has less than 1 GB of free disk space.',
   remedy: 'Free some space, or enlarge the disk. See docs/admin/storage.md.',
 };
 const nodeDown = {
-  ...{ ...warning, id: 'NODE_DOWN', nodeId: 'gamma', message: 'gamma is down.' },
+  ...warning,
+  id: 'NODE_DOWN',
+  nodeId: 'gamma',
+  message: 'gamma is down.',
   remedy: 'Start it again, or replace it. See docs/admin/failures.md.',
 };
 const noTolerance = {
-  ...{ id: 'NO_FAULT_TOLERANCE', nodeId: '', severity: ConditionSeverity.CRITICAL, announced: true },
+  id: 'NO_FAULT_TOLERANCE',
+  nodeId: '',
+  severity: ConditionSeverity.CRITICAL,
+  announced: true,
   message: 'No fault tolerance: the next node failure stops the cluster.',
   remedy: 'Bring gamma back before you restart any other node.',
 };
@@ -47,13 +56,11 @@ function statusWith(...conditions: (typeof diskLow)[]): Uint8Array {
       : { id, health: NodeHealth.HEALTHY, role: i === 0 ? NodeRole.LEADER : NodeRole.FOLLOWER },
   );
   const status = create(GetStatusResponseSchema, {
-    ...{
-      nodeId: 'alpha',
-      nodes,
-      conditions,
-      faultsToleratedMax: 1,
-      faultsToleratedNow: isDown('gamma') ? 0 : 1,
-    },
+    nodeId: 'alpha',
+    nodes,
+    conditions,
+    faultsToleratedMax: 1,
+    faultsToleratedNow: isDown('gamma') ? 0 : 1,
     backupSchedule: { target: 's3://backups/chat', verifiedTime: lastNight },
   });
   return toBinary(GetStatusResponseSchema, status);
@@ -177,8 +184,13 @@ it('leads from an unnoticed page to all notices', async () => {
   const zoe = await browser.person();
   const { page } = zoe;
   const notices = ['Ops', 'Support'].map((title) => ({
-    ...{ id: title, kind: 'page-unanswered', urgent: true, count: 1, time: lastNight },
-    ...{ conversationId: `g${title.padEnd(22, 'a')}`, title },
+    id: title,
+    kind: 'page-unanswered',
+    urgent: true,
+    count: 1,
+    time: lastNight,
+    conversationId: `g${title.padEnd(22, 'a')}`,
+    title,
   }));
   const outcome = toBinary(ListNoticesResponseSchema, create(ListNoticesResponseSchema, { notices }));
   await zoe.intercept('ListNotices', { outcome });

@@ -26,7 +26,10 @@ async function withChannels(username: string, titles: readonly string[]) {
   for (const title of titles) await client.groups.create({ title });
   const list = page.getByRole('navigation', named('list.conversations'));
   return {
-    ...{ person, page, client, list },
+    person,
+    page,
+    client,
+    list,
     row: (name: string) => list.locator('[data-conversation]').getByRole('link', { name }),
     heading: (name: string) => list.locator('[data-entry][aria-expanded]').filter({ hasText: name }),
     /** The folders' names and the channels' titles, from the top. */

@@ -202,7 +202,8 @@ itLong(
     await rename(intact.dataFolder, elsewhere);
     expect((await recover('--yes')).stderr).toMatch(/no consistent state can be read.*--from/);
     expect(JSON.parse(succeeded(await recover('--from', elsewhere, '--yes', '--json')))).toMatchObject({
-      ...{ source: 'node3', salvaged: null },
+      source: 'node3',
+      salvaged: null,
       survivors: [
         { state: 'damaged', damage: { kind: 'missing' } },
         { state: 'folder' },

@@ -214,8 +214,17 @@ it('lists imported mentions and hits, which are never unread', async () => {
   await target.group({ place, title: 'Old', topic: '', handle: 'old', createTime, creator, archived: false });
   const { headSeq: afterSeq } = await target.get({ place, afterSeq: 0, handles: [] });
   const messages = ['@ann look', 'annual outage', 'ann'].map((text, i) => ({
-    ...{ id: Buffer.alloc(8, i + 1), author: 0, createTime, editTime: 0, text, mentions: i === 0 ? [1] : [] },
-    ...{ threadSeq: 0, alsoToGroup: false, pinned: false, reactions: [], fileIds: [] },
+    id: Buffer.alloc(8, i + 1),
+    author: 0,
+    createTime,
+    editTime: 0,
+    text,
+    mentions: i === 0 ? [1] : [],
+    threadSeq: 0,
+    alsoToGroup: false,
+    pinned: false,
+    reactions: [],
+    fileIds: [],
   }));
   await target.messages({ place, afterSeq, people, messages });
   const members = people.map((one) => ({ ...one, moderator: false }));

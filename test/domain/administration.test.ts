@@ -177,7 +177,9 @@ describe('disabling an account', () => {
     const cat = await first.join('cat');
     const read = async (caller: typeof ann) =>
       other.chat.messages.list(caller, {
-        ...{ ...everybody, beforeSeq: undefined, afterSeq: undefined },
+        ...everybody,
+        beforeSeq: undefined,
+        afterSeq: undefined,
         target: { username: 'ben' },
       });
     expect((await read(ann)).items.map(({ text }) => text)).toEqual(['before']);

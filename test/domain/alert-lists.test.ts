@@ -48,8 +48,12 @@ it('pages through the history of several channels, with medians, and only throug
   const all = await allPages(async (pageToken) => chat.alertLists.history(cat, { pageSize: 1, pageToken }));
   expect(all.map(({ message }) => message.text.slice(-2))).toEqual(['90', '90', '20', '20', '10', '10']);
   expect((await chat.alertLists.history(cat, firstPage)).statistics).toEqual({
-    ...{ count: 6, acknowledgedCount: 3, resolvedCount: 2, truncated: false },
-    ...{ medianSecondsToAcknowledge: 20, medianSecondsToResolve: 20 },
+    count: 6,
+    acknowledgedCount: 3,
+    resolvedCount: 2,
+    truncated: false,
+    medianSecondsToAcknowledge: 20,
+    medianSecondsToResolve: 20,
   });
   const period = { conversationId: id, since: start + 1_000, until: start + 16_000 };
   expect((await chat.alertLists.history(cat, { ...firstPage, ...period })).items).toMatchObject([

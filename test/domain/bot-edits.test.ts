@@ -58,7 +58,9 @@ it("a bot cannot replace a poll's options without end", async () => {
   const { chat, bot, place, edit } = await start('Soon');
   const ask = async (question: string, options: { id?: number; text: string }[]) =>
     chat.changes.edit(bot, {
-      ...{ ...place, text: '', clientEditId: question },
+      ...place,
+      text: '',
+      clientEditId: question,
       content: { type: 'poll', question, single: true, options },
     });
   for (let step = 1; step < maxEdits; step += 1) await edit(`step ${step}`, step);

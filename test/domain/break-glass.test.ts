@@ -56,7 +56,10 @@ async function startCluster() {
   let cutOff: readonly string[] = [];
   const startNode = async (nodeId: string) => {
     const directory: Directory = {
-      ...{ name: 'Example', rules: {}, newAccounts: true, mostLeavers: 0 },
+      name: 'Example',
+      rules: {},
+      newAccounts: true,
+      mostLeavers: 0,
       prove: (name) => Promise.resolve({ subject: name, name, displayName: '', groups: [] }),
       present: () => Promise.resolve(listed),
       hasPeople: () => Promise.resolve(true),
@@ -64,7 +67,9 @@ async function startCluster() {
     };
     const electorate = { nodeId, voters: () => Promise.resolve(new Set(['a', 'b', 'c', 'd', 'e'])) };
     const node = await startChat({
-      ...{ store, clock, directory: { directory, every: 20 } },
+      store,
+      clock,
+      directory: { directory, every: 20 },
       signIn: { providers: [], passwords: 'owners' },
       outages: { electorate, interval: 3_600_000 },
       isMyTurn: () => nodeId === 'a',

@@ -19,7 +19,8 @@ it('gives each person a credential for the TURN servers that ends after a day, a
   const ann = await signUp('ann');
   const username = `1700086400:${ann.accountId}`;
   expect(chat.calls.settings(ann)).toEqual({
-    ...{ enabled: true, relayOnly: true },
+    enabled: true,
+    relayOnly: true,
     iceServers: [
       { urls: stun, username: '', credential: '' },
       { urls: turn, username, credential: createHmac('sha1', 'shared').update(username).digest('base64') },

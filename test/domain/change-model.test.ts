@@ -76,7 +76,11 @@ async function answer(call: () => unknown): Promise<unknown> {
 function seen(message: Message): SeenMessage {
   const { sender, text, deleted, event, replyTo = 0, editTime, pinned = false, reactions = [] } = message;
   return {
-    ...{ seq: message.seq, author: sender, text: deleted || event ? null : text, replyTo, pinned },
+    seq: message.seq,
+    author: sender,
+    text: deleted || event ? null : text,
+    replyTo,
+    pinned,
     edited: editTime !== undefined,
     reactions: reactions.map(({ emoji, count, own }) => `${emoji} ${count}${own ? '*' : ''}`),
   };

@@ -61,9 +61,23 @@ async function startWorld() {
   await chat.administration.delete(operator, { username: 'dan', freeName: false });
   const message = { conversationId: group, seq };
   return {
-    ...{ cut, chat, ann, pat, ben, cat, group, message, direct, open: open.id, admin: actorOf(ann) },
-    ...{ invited: invited.code, invitationId: invited.id, reset: reset.code, service: service.code },
-    ...{ serviceId: service.id, stray },
+    cut,
+    chat,
+    ann,
+    pat,
+    ben,
+    cat,
+    group,
+    message,
+    direct,
+    open: open.id,
+    admin: actorOf(ann),
+    invited: invited.code,
+    invitationId: invited.id,
+    reset: reset.code,
+    service: service.code,
+    serviceId: service.id,
+    stray,
   };
 }
 
@@ -130,7 +144,10 @@ const calls: Readonly<Record<string, (world: World) => Promise<unknown>>> = {
     chat.groups.setRole(ann, { conversationId: group, username: 'ben', role: 'moderator' }),
   'invite to a group': ({ chat, ann, group: conversationId }) =>
     chat.groups.createInvitation(ann, {
-      ...{ conversationId, expireTime: undefined, maxUses: 0, allHistory: false },
+      conversationId,
+      expireTime: undefined,
+      maxUses: 0,
+      allHistory: false,
     }),
   'revoke a link': ({ chat, ann, group: conversationId, invitationId }) =>
     chat.groups.revokeInvitation(ann, { conversationId, invitationId }),

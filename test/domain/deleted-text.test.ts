@@ -129,7 +129,10 @@ async function fillQueues() {
     clientEditId: 'e',
   });
   await chat.changes.edit(bot, {
-    ...{ conversationId, seq: offer.seq, text: 'Done', clientEditId: 'e' },
+    conversationId,
+    seq: offer.seq,
+    text: 'Done',
+    clientEditId: 'e',
     content: { type: 'buttons', buttons: [] },
   });
   const later = clock.now + 30 * minute;

@@ -87,7 +87,11 @@ it('a session says from where it was last used, for one write an hour', async ()
   const { chat, store } = first;
   await chat.accounts.create({ username: 'ben', password });
   const { token } = await chat.sessions.login({
-    ...{ username: 'ben', password, deviceName: '', address: '10.0.0.7', device: laptop },
+    username: 'ben',
+    password,
+    deviceName: '',
+    address: '10.0.0.7',
+    device: laptop,
   });
   const ben = await chat.sessions.authenticate(token);
   const address = async () => (await chat.sessions.list(ben))[0]?.address;

@@ -25,8 +25,11 @@ import { temporaryFolder } from '../testkit/temporary-folder.js';
 
 const [minute, hour] = [60, 3_600];
 const noMajority: Condition = {
-  ...{ id: 'NO_MAJORITY', severity: 'critical', nodeId: 'alpha' },
-  ...{ message: 'alpha reaches only <beta>.', remedy: 'Start the others.' },
+  id: 'NO_MAJORITY',
+  severity: 'critical',
+  nodeId: 'alpha',
+  message: 'alpha reaches only <beta>.',
+  remedy: 'Start the others.',
 };
 const storeFull: Condition = { ...noMajority, id: 'FULL', nodeId: '', message: 'The database is full.' };
 
@@ -49,14 +52,12 @@ async function startWorld(runtimeFolder?: string, isInFile = true) {
   await mkdir(folder);
   const push = { contact: 'mailto:admin@example.org', allowed: ['127.0.0.1'] };
   const config = {
-    ...{
-      serverData,
-      url: 'https://chat.example.org',
-      cluster: { nodeId: 'alpha' },
-      push,
-      paging: isInFile ? paging : undefined,
-      alertWebhook: webhook.url,
-    },
+    serverData,
+    url: 'https://chat.example.org',
+    cluster: { nodeId: 'alpha' },
+    push,
+    paging: isInFile ? paging : undefined,
+    alertWebhook: webhook.url,
     mail: isInFile ? { ...mail.settings, awayTime: Infinity, page: undefined } : undefined,
   };
   const node = { announced: [] as Condition[], isSettled: true, ready: true, space: SpaceLevel.OK };
@@ -99,7 +100,9 @@ async function startWorld(runtimeFolder?: string, isInFile = true) {
     webhook,
     folder,
     push,
-    ...{ paging, pushover, twilio },
+    paging,
+    pushover,
+    twilio,
     node,
     alerts,
     restart,
@@ -119,7 +122,8 @@ async function startPeople(isInFile = true) {
   await raiseSchema(store);
   let saves = 0;
   const started = await startChat({
-    ...{ store, isMyTurn: () => false },
+    store,
+    isMyTurn: () => false,
     push: new WebPush({ ...push, poster: new PushPost(push), elapsed: () => 0, logger: silentLogger }),
     mail: isInFile
       ? { service: new SmtpMail(mail.settings), pages: () => [], patience: Infinity }

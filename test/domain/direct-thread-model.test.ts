@@ -16,8 +16,17 @@ import { MemoryStore } from '../testkit/store/memory-store.js';
 const runs = Number(process.env.HOLDFAST_MODEL_RUNS ?? 0);
 const names = ['ann', 'ben'] as const;
 const weights = {
-  ...{ send: 4, answer: 12, quote: 3, edit: 2, delete: 3, hide: 2 },
-  ...{ read: 3, readThread: 4, block: 2, cut: 1, look: 3 },
+  send: 4,
+  answer: 12,
+  quote: 3,
+  edit: 2,
+  delete: 3,
+  hide: 2,
+  read: 3,
+  readThread: 4,
+  block: 2,
+  cut: 1,
+  look: 3,
 };
 const types = Object.entries(weights).flatMap(([type, weight]) => Array<string>(weight).fill(type));
 

@@ -27,7 +27,11 @@ const { accountItem, deviceItem, device, identity, rosterEntry } = encryptionTab
 const deviceOf = (deviceId: string) => ({ deviceId, keys: '{}', fallbackKey: '{}' });
 const entryOf = (statement: string) => ({ statement, signature: 'signed' });
 const identityOf = (identityId: string, previousIdentityId = ''): NewIdentity => ({
-  ...{ identityId, previousIdentityId, identity: '{}', secrets: '{}', keyProof },
+  identityId,
+  previousIdentityId,
+  identity: '{}',
+  secrets: '{}',
+  keyProof,
   dehydrated: { device: deviceOf(`spare-${identityId}`), data: '{}' },
 });
 
@@ -55,7 +59,10 @@ async function start() {
   const id = await createEncrypted(chat, ann, ['ben']);
   const { identityId, devices, dehydrated } = await chat.encryptionKeys.own(ben);
   return {
-    ...{ ...world, ann, ben, id },
+    ...world,
+    ann,
+    ben,
+    id,
     bens: { identityId, device: devices[0].device.deviceId, spare: dehydrated?.deviceId ?? '' },
     /** Disturbs the next commit that writes to a table. */
     atCommit: (disturbance: typeof next) => void (next = disturbance),

@@ -23,7 +23,10 @@ async function start(limits = { file: 1_000_000, person: 3_000_000 }, pictures: 
   const { chat, store, clock, join } = started;
   const [ann, ben] = [await join('ann'), await join('ben')];
   const context = {
-    ...{ store, now: () => clock.now, elapsed: () => clock.now, logger: silentLogger },
+    store,
+    now: () => clock.now,
+    elapsed: () => clock.now,
+    logger: silentLogger,
     random: (count: number) => randomBytes(count),
     hasher: { hash: async () => Promise.resolve(''), verify: async () => Promise.resolve(false) },
   };
@@ -36,12 +39,20 @@ async function start(limits = { file: 1_000_000, person: 3_000_000 }, pictures: 
   let sent = 0;
   const send = async (fileIds: string[], username = 'ben') =>
     chat.messages.send(ann, {
-      ...{ target: { username }, text: '', clientMessageId: `m${(sent += 1)}`, knownSeq: undefined },
+      target: { username },
+      text: '',
+      clientMessageId: `m${(sent += 1)}`,
+      knownSeq: undefined,
       fileIds,
     });
   return {
     ...started,
-    ...{ ann, ben, send, stored, context, contents: files.contents },
+    ann,
+    ben,
+    send,
+    stored,
+    context,
+    contents: files.contents,
     /** Finds what is unused, and deletes what is still so two hours later. */
     collect: async () => {
       const collector = new FileCollector(context, files.contents, space, nothingKept);
@@ -76,7 +87,10 @@ it('deletes what no message has any more and what was never sent, and gives the 
   expect(await store.count(quotaTables.file.range(ann.accountId))).toBe(2);
   // Forwarding keeps it, also when the first message is gone.
   const forwarded = await chat.messages.send(ann, {
-    ...{ target: { username: 'ben' }, text: '', clientMessageId: 'f', knownSeq: undefined },
+    target: { username: 'ben' },
+    text: '',
+    clientMessageId: 'f',
+    knownSeq: undefined,
     forward: message,
   });
   expect(forwarded).toMatchObject({ files: [{ id: kept.id }], withoutText: true, forwardedFrom: 'ann' });

@@ -11,7 +11,10 @@ async function startWithFiles(limits?: { file: number; person: number }) {
   const [ann, ben, cat] = [await join('ann'), await join('ben'), await join('cat')];
   const send = async (fileIds: string[], text = '') =>
     chat.messages.send(ann, {
-      ...{ target: { username: 'ben' }, text, clientMessageId: fileIds.join(), knownSeq: undefined },
+      target: { username: 'ben' },
+      text,
+      clientMessageId: fileIds.join(),
+      knownSeq: undefined,
       fileIds,
     });
   return { ...started, ...files, ann, ben, cat, send };

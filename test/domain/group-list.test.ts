@@ -27,7 +27,7 @@ it('shows administrators every group, by words of its title or handle', async ()
   await chat.holds.setRetention(root, { conversationId: shift.id }, 30);
   const page = { text: 'shift', pageSize: 0, pageToken: '' };
   expect((await chat.allGroups.list(operator, page)).items).toMatchObject([
-    { ...{ id: shift.id, handle: '', memberCount: 2 }, retentionDays: 30, retentionFixed: true, held: true },
+    { id: shift.id, handle: '', memberCount: 2, retentionDays: 30, retentionFixed: true, held: true },
   ]);
   expect(await reasonOf(chat.allGroups.list(actorOf(ben), page))).toBe('ADMINISTRATORS_ONLY');
 });

@@ -19,7 +19,9 @@ async function start(timeout = 30_000) {
   await addAccount(store);
   let time = 0;
   const heartbeat = new Heartbeat({
-    ...{ url: service.url, nodeId: 'alpha', timeout },
+    url: service.url,
+    nodeId: 'alpha',
+    timeout,
     cluster: {
       get ready() {
         return node.ready;

@@ -30,7 +30,14 @@ async function start(options: ChatOptions = {}) {
   const { chat } = await startChat({ ...options, store: new BarrierStore(replica), clock, isMyTurn });
   const page = { target, pageSize: 50, pageToken: '', beforeSeq: undefined, afterSeq: undefined };
   return {
-    ...{ chat, other, replica, clock, ann, ben, token, conversationId },
+    chat,
+    other,
+    replica,
+    clock,
+    ann,
+    ben,
+    token,
+    conversationId,
     holdFeed: () => onTestFinished(replica.holdFeed()),
     send: (text: string, fileIds: string[] = []) =>
       other.messages.send(ann, { target, text, fileIds, clientMessageId: randomUUID(), knownSeq: undefined }),

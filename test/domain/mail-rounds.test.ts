@@ -22,8 +22,15 @@ async function start(count: number) {
   for (let i = 0; i < count; i += 1) {
     const profile = tables.profile.encode({ username: `p${i}`, createTime: 1, state: 'active' });
     const box = mailTables.box.encode({
-      ...{ address: `p${i}@example.org`, withText: true, language: 'en', secret: 's', isThere: false },
-      ...{ awayTime: 1, toldTime: 0, failures: 0, retryTime: 0 },
+      address: `p${i}@example.org`,
+      withText: true,
+      language: 'en',
+      secret: 's',
+      isThere: false,
+      awayTime: 1,
+      toldTime: 0,
+      failures: 0,
+      retryTime: 0,
     });
     await store.commit({
       checks: [],
@@ -41,13 +48,12 @@ async function start(count: number) {
   const mailer = new Mailer(context, { mail: { service, pages: () => [], patience: 1 } });
   const duty = new MailJob({
     context,
-    ...{
-      mailer,
-      digests: { since },
-      isMyTurn: () => true,
-      isInUse: () => false,
-      patience: 1,
-    },
+
+    mailer,
+    digests: { since },
+    isMyTurn: () => true,
+    isInUse: () => false,
+    patience: 1,
   } as unknown as MailJobDependencies);
   /** Returns the number of emails so far. */
   const nextMinute = async (pages = 0): Promise<number> => {

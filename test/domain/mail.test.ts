@@ -40,7 +40,9 @@ function smtpOf(server: MailServer): MailOptions['service'] {
 function optionsFor(server: MailServer, service = smtpOf(server)): MailOptions {
   return {
     service,
-    ...{ patience: 4 * hour, interval: 5, pages: () => ['https://chat.example', 'https://b.example'] },
+    patience: 4 * hour,
+    interval: 5,
+    pages: () => ['https://chat.example', 'https://b.example'],
   };
 }
 

@@ -269,15 +269,13 @@ async function outcomeOn(chat: Chat) {
     accounts: accounts.items.map(({ username, displayName, state }) => [username, displayName, state]),
     conversations: Object.values(seen)
       .map(({ title, lines, unreadCount, group, messages }) => ({
-        ...{
-          title,
-          lines,
-          unreadCount,
-          handle: group?.handle,
-          join: group?.join,
-          role: group?.role,
-          members: group?.memberCount,
-        },
+        title,
+        lines,
+        unreadCount,
+        handle: group?.handle,
+        join: group?.join,
+        role: group?.role,
+        members: group?.memberCount,
         extras: messages.map(({ seq, threadSeq, reactions }) => [seq, threadSeq, reactions]),
       }))
       .sort((one, other) => one.title.localeCompare(other.title)),

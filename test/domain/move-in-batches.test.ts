@@ -149,13 +149,17 @@ it.each([
         const [i, createTime] = [from + n, (epoch + from + n) * 1_000];
         return {
           id: idOf(program === 'Slack' ? `${createTime}100` : `${createTime} u${i % people}`),
-          ...{
-            author: i % people,
-            text: `m${i}.`,
-            createTime,
-            editTime: posts[i]?.edited ? createTime + 5_000 : 0,
-          },
-          ...{ threadSeq: 0, alsoToGroup: false, pinned: false, reactions: [], fileIds: [], mentions: [] },
+
+          author: i % people,
+          text: `m${i}.`,
+          createTime,
+          editTime: posts[i]?.edited ? createTime + 5_000 : 0,
+          threadSeq: 0,
+          alsoToGroup: false,
+          pinned: false,
+          reactions: [],
+          fileIds: [],
+          mentions: [],
         };
       }),
     });

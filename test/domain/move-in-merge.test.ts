@@ -57,7 +57,9 @@ it('merges into an unused channel with the original times, and remembers that', 
   const report = await move(chat, path, { merge: ['*'] });
   for (const { conversations } of [trial, report])
     expect(conversations.find(({ key }) => key === 'C1')).toMatchObject({
-      ...{ label: '#deck', merged: true, result: 'added' },
+      label: '#deck',
+      merged: true,
+      result: 'added',
       tally: { late: 0, counts: { messages: { added: 2 }, members: { added: 3 } } },
     });
   expect(await find('ahoy')).toEqual(['ahoy']);

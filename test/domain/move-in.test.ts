@@ -272,7 +272,11 @@ it("takes Mattermost's lines in any order, with their files and several teams", 
 it('keeps the threads apart that one author has begun in the same millisecond', async () => {
   const { chat } = (await startService()).first;
   const post = (second: number, message: string, ...replies: object[]) => ({
-    ...{ team: 'port', channel: 'quay', user: 'ida', message, replies },
+    team: 'port',
+    channel: 'quay',
+    user: 'ida',
+    message,
+    replies,
     create_at: (epoch + second) * 1_000,
   });
   const exportOf = async (...replies: object[]) =>

@@ -46,7 +46,10 @@ async function run(given: Scenario): Promise<string> {
   await world.setPolicy({
     repeatSeconds: 3_600,
     steps: given.steps.map(({ people: named, team, email, hook }, i) => ({
-      ...{ afterSeconds: given.firstDelay + i * 3_600, people: named, teams: team ? ['oncall'] : [], email },
+      afterSeconds: given.firstDelay + i * 3_600,
+      people: named,
+      teams: team ? ['oncall'] : [],
+      email,
       ...(hook && { hookId }),
     })),
   });

@@ -26,7 +26,10 @@ async function start() {
   const emails: Email[] = [];
   const services = { push: new Map<string, PushOutcome>(), mail: Promise.resolve<MailResult>('accepted') };
   const push: PushServices = {
-    ...{ accepts: () => true, isValid: () => true, mayWithdraw: () => true, pause: () => 0 },
+    accepts: () => true,
+    isValid: () => true,
+    mayWithdraw: () => true,
+    pause: () => 0,
     newKeyPair: () => ({ publicKey: new Uint8Array(1), privateKey: new Uint8Array(1) }),
     send: ({ endpoint }, { text }) => {
       const outcome = services.push.get(endpoint) ?? 'accepted';

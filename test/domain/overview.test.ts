@@ -48,7 +48,9 @@ it('names the people whom neither push nor email can reach, admins first', async
   const subscribe = async (caller: Caller) =>
     chat.push.subscribe(caller, {
       endpoint: `https://push.example/${caller.accountId}`,
-      ...{ key: bytes, secret: bytes, withText: true },
+      key: bytes,
+      secret: bytes,
+      withText: true,
     });
   await subscribe(await joinAs(world, 'ann', 'owner'));
   const zoe = await joinAs(world, 'zoe', 'administrator');
@@ -59,7 +61,10 @@ it('names the people whom neither push nor email can reach, admins first', async
   await chat.administration.disable(operator, { username: 'fay' });
   expect((await chat.overview.get(actorOf(zoe))).unreachable).toEqual({
     usernames: ['zoe', 'ben', 'eve'],
-    ...{ count: 3, adminCount: 1, reachableAdminCount: 1, partial: false },
+    count: 3,
+    adminCount: 1,
+    reachableAdminCount: 1,
+    partial: false,
   });
   expect(await reasonOf(chat.overview.get(actorOf(ben)))).toBe('ADMINISTRATORS_ONLY');
 

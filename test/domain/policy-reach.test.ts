@@ -42,8 +42,13 @@ it('shows whom each step of an unsaved policy reaches, and whom it misses', asyn
     hasMailServer: true,
     steps: [
       {
-        ...{ reachesNobody: false, push: ['dan'], email: ['cat'], quiet: ['dan'], absent: ['eve'] },
-        ...{ noDevice: ['ben', 'cat'], noAddress: ['ben', 'dan'] },
+        reachesNobody: false,
+        push: ['dan'],
+        email: ['cat'],
+        quiet: ['dan'],
+        absent: ['eve'],
+        noDevice: ['ben', 'cat'],
+        noAddress: ['ben', 'dan'],
       },
       { reachesNobody: true, noDevice: ['ben'], noAddress: [], absent: ['zoe'], emptyTeams: ['none'] },
       { reachesNobody: false, hook: 'working' },

@@ -7,19 +7,23 @@ const issuer = 'https://sso.example';
 /** A provider that answers each refresh token with the status and the error that it names, and accepts all others. */
 function providerOf(metadata: object = {}): OidcProvider {
   const settings = {
-    ...{
-      id: 'work',
-      name: 'Example',
-      issuer,
-      clientId: 'holdfast',
-      clientSecret: 'secret',
-      scopes: ['openid'],
-    },
-    ...{ parameters: {}, usernameClaim: undefined, groupsClaim: undefined, rules: {}, admits: [] },
+    id: 'work',
+    name: 'Example',
+    issuer,
+    clientId: 'holdfast',
+    clientSecret: 'secret',
+    scopes: ['openid'],
+    parameters: {},
+    usernameClaim: undefined,
+    groupsClaim: undefined,
+    rules: {},
+    admits: [],
     addsOfflineAccess: true,
     missingGroups: 'none' as const,
     mostLeavers: 20,
-    ...{ newAccounts: true, isExclusive: true, suspends: true },
+    newAccounts: true,
+    isExclusive: true,
+    suspends: true,
   };
   return new OidcProvider(settings, silentLogger, Date.now, async (url, { body }) => {
     await Promise.resolve();

@@ -48,8 +48,10 @@ it('tells one person how far the other has read, at once and when asked', async 
   await read(ben, id, 2);
   await page.until(({ body }) => body.type === 'readerMoved');
   expect(page.events.at(-1)?.body).toEqual({
-    ...{ type: 'readerMoved', conversationId: id },
-    ...{ accountId: ben.accountId, readSeq: 2 },
+    type: 'readerMoved',
+    conversationId: id,
+    accountId: ben.accountId,
+    readSeq: 2,
   });
   expect(await chat.readers.list(ann, { conversationId: id, seq: 3 })).toMatchObject({
     count: 0,

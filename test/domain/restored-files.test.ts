@@ -18,7 +18,10 @@ it('a node copies the files of a restore through another node at once, not in it
   const [fresh, here, there] = [await storeInFolder(), await filesOnDisk(), await filesOnDisk()];
   const repair = vi.spyOn(here.contents, 'repair').mockResolvedValue(true);
   const context = {
-    ...{ store: fresh.store, now: () => 0, elapsed: () => 0, logger: silentLogger },
+    store: fresh.store,
+    now: () => 0,
+    elapsed: () => 0,
+    logger: silentLogger,
     random: (count: number) => randomBytes(count),
     hasher: { hash: async () => Promise.resolve(''), verify: async () => Promise.resolve(false) },
   };

@@ -22,8 +22,12 @@ async function restored(store: Store) {
   const [configPath, data] = [joinPath(folder, 'config.json'), joinPath(folder, 'data')];
   await writeFile(configPath, JSON.stringify({ server_data: data }));
   const { checked } = await restoreData({
-    ...{ configPath, env: {}, signal: new AbortController().signal, withoutSessions: false },
-    ...{ open: () => chunksOf(backup), onChecked: () => undefined },
+    configPath,
+    env: {},
+    signal: new AbortController().signal,
+    withoutSessions: false,
+    open: () => chunksOf(backup),
+    onChecked: () => undefined,
   });
   const copy = await LmdbStore.open({ folder: data });
   onTestFinished(async () => copy.close());
@@ -76,8 +80,14 @@ it('a restore ends every link and maintenance window, keeps bot tokens, and says
 
   expect(restoreNotes(checked.header, checked.revocable, false).json).toEqual({
     ended: {
-      ...{ workspace_invitations: 1, channel_invitations: 1, email_invitations: 2, password_links: 1 },
-      ...{ scim_token: 1, calendar_feeds: 1, maintenance_windows: 1, on_call_tokens: 1 },
+      workspace_invitations: 1,
+      channel_invitations: 1,
+      email_invitations: 2,
+      password_links: 1,
+      scim_token: 1,
+      calendar_feeds: 1,
+      maintenance_windows: 1,
+      on_call_tokens: 1,
     },
     kept: { bot_tokens: 1 },
   });

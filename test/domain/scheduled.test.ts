@@ -24,7 +24,9 @@ async function start() {
   const { chat, clock, join } = await startChat({ store, isMyTurn });
   const [ann, ben] = [await join('ann'), await join('ben')];
   const request = (id: string, target: Target = { username: 'ben' }, delay = hour) => ({
-    ...{ id, target, text: `text ${id}` },
+    id,
+    target,
+    text: `text ${id}`,
     sendTime: clock.now + delay,
   });
   /** Another node, whose commit with this number meets a fate. */

@@ -50,8 +50,12 @@ it("follows Okta through a person's life", async () => {
   });
   expect(await find('/Users', 'userName eq "Ines.Roth@example.org"')).toEqual([]);
   const ines = {
-    ...{ schemas: [userSchema], userName: 'Ines.Roth@example.org', externalId: '00u7aaaabbbbccccdddd' },
-    ...{ name: { givenName: 'Ines', familyName: 'Roth' }, locale: 'de-DE', active: true },
+    schemas: [userSchema],
+    userName: 'Ines.Roth@example.org',
+    externalId: '00u7aaaabbbbccccdddd',
+    name: { givenName: 'Ines', familyName: 'Roth' },
+    locale: 'de-DE',
+    active: true,
     emails: [{ primary: true, value: 'ines.roth@example.org', type: 'work' }],
   };
   const created = await send('POST', '/Users', { ...ines, groups: [], password: 'a placeholder' });
@@ -129,14 +133,14 @@ it("follows Entra through a person's life", async () => {
   const { send, addUser, find, patch, store } = await start();
   const boss = await addUser('boss@example.org');
   const id = await addUser('omar@example.org', {
-    ...{
-      externalId: 'Omar-1',
-      active: 'True',
-      roles: [{ value: 'owner' }],
-      meta: { resourceType: 'User' },
-      title: null,
-    },
-    ...{ [enterprise]: { department: 'Ops' }, 'urn:example:custom:2.0:User': { badge: 7 }, shoeSize: 44 },
+    externalId: 'Omar-1',
+    active: 'True',
+    roles: [{ value: 'owner' }],
+    meta: { resourceType: 'User' },
+    title: null,
+    [enterprise]: { department: 'Ops' },
+    'urn:example:custom:2.0:User': { badge: 7 },
+    shoeSize: 44,
   });
   const user = `/Users/${id}`;
   const changed = await patch(
@@ -156,14 +160,14 @@ it("follows Entra through a person's life", async () => {
     },
   );
   expect(changed.body).toEqual({
-    ...{
-      schemas: [userSchema, enterprise],
-      id,
-      userName: 'omar@example.org',
-      externalId: 'Omar-1',
-      active: true,
-    },
-    ...{ name: { givenName: 'Omar', familyName: 'Said' }, title: 'SRE', meta: expect.anything() as unknown },
+    schemas: [userSchema, enterprise],
+    id,
+    userName: 'omar@example.org',
+    externalId: 'Omar-1',
+    active: true,
+    name: { givenName: 'Omar', familyName: 'Said' },
+    title: 'SRE',
+    meta: expect.anything() as unknown,
     emails: [{ type: 'work', value: 'o.said@example.org' }],
     phoneNumbers: [{ type: 'mobile', value: '55555555' }],
     addresses: [{ type: 'work', locality: 'Graz', country: 'AT' }],

@@ -44,12 +44,17 @@ async function start() {
     const seen = { missing: nothingMissing, unrepairable: nothingMissing, passes: 0, error: vi.fn() };
     const onRun = (name: string) => void (seen.passes += Number(name === 'blob_scrub'));
     const context = {
-      ...{ store, now: Date.now, elapsed: Date.now, random: randomBytes, hasher: plainHasher },
+      store,
+      now: Date.now,
+      elapsed: Date.now,
+      random: randomBytes,
+      hasher: plainHasher,
       logger: { ...silentLogger, error: seen.error },
       jobObserver: { onStart: () => undefined, onRun },
     };
     const reconciler = new BlobReconciler(context, contents, {
-      ...{ first: 0, interval: 10 },
+      first: 0,
+      interval: 10,
       onMissing: (missing) => (seen.missing = missing),
       onUnrepairable: (unrepairable) => (seen.unrepairable = unrepairable),
       scrub: { progress: new ScrubFile(folder, silentLogger), bytesPerSecond: 1e9, ...scrub },

@@ -121,25 +121,36 @@ it('finds what a plain scan finds, on two nodes by turns', { timeout: 600_000 },
       try {
         if (one.type === 'say' && one.where < 3)
           await chat(node).messages.send(caller(one.who), {
-            ...{ target: { username: people[one.where] ?? '' }, text: one.text },
-            ...{ clientMessageId: `s${node}`, knownSeq: undefined },
+            target: { username: people[one.where] ?? '' },
+            text: one.text,
+            clientMessageId: `s${node}`,
+            knownSeq: undefined,
           });
         else if (one.type === 'say') await write(chat(node), caller(one.who), group, one.text);
         else if (one.type === 'edit')
           await chat(node).changes.edit(caller(one.who), {
-            ...{ conversationId: await where(), seq: one.seq, text: one.text, clientEditId: `e${node}` },
+            conversationId: await where(),
+            seq: one.seq,
+            text: one.text,
+            clientEditId: `e${node}`,
           });
         else if (one.type === 'delete')
           await chat(node).messages.delete(caller(one.who), {
-            ...{ conversationId: await where(), seqs: [one.seq], forEveryone: one.all },
+            conversationId: await where(),
+            seqs: [one.seq],
+            forEveryone: one.all,
           });
         else if (one.type === 'add')
           await chat(node).groups.addMembers(caller(one.who), {
-            ...{ conversationId: group, usernames: [people[one.whom] ?? ''], allHistory: one.all },
+            conversationId: group,
+            usernames: [people[one.whom] ?? ''],
+            allHistory: one.all,
           });
         else if (one.type === 'remove')
           await chat(node).groups.removeMember(caller(one.who), {
-            ...{ conversationId: group, username: people[one.whom] ?? '', ban: false },
+            conversationId: group,
+            username: people[one.whom] ?? '',
+            ban: false,
           });
         else if (one.type === 'block' && one.off)
           await chat(node).blocks.unblock(caller(one.who), people[one.whom] ?? '');

@@ -202,7 +202,9 @@ it('asks again before sensitive changes, for the code and not just for the passw
     expect(await reasonOf(change)).toBe('PROOF_NEEDED');
   }
   expect(await secondFactors.startProof(ann, site)).toMatchObject({
-    ...{ password: false, codes: true, passkey: '' },
+    password: false,
+    codes: true,
+    passkey: '',
   });
   expect(await reasonOf(secondFactors.prove(ann, { password }))).toBe('CODE_WRONG');
   await secondFactors.prove(ann, { code: code() });
@@ -277,7 +279,10 @@ it('gives seven days once it is required, and then helps to set it up while logg
   const { ticket, setup } = await stepOf(chat.sessions.login(attempt));
   const code = appCode(setup?.secret ?? '', clock.now);
   const answer = (given: string) => ({
-    ...{ username: '', password: '', deviceName: '', ticket },
+    username: '',
+    password: '',
+    deviceName: '',
+    ticket,
     second: { setup: setup?.setup, code: given },
   });
   expect(await reasonOf(chat.sessions.login(answer('000000')))).toBe('CODE_WRONG');

@@ -83,11 +83,15 @@ it('by default, ends what a thief could use, keeps all that pages people, and na
     'LOGIN_TOO_OLD',
   );
   expect(counts(replaced)).toEqual({
-    ...{ link_secret: 0, backup_secret: 0 },
-    ...{ unsubscribe_links: 1, remembered_devices: 1 },
+    link_secret: 0,
+    backup_secret: 0,
+    unsubscribe_links: 1,
+    remembered_devices: 1,
   });
   expect(counts(remaining)).toEqual({
-    ...{ authenticator_apps: 1, push_key: 1, hooks: 1 },
+    authenticator_apps: 1,
+    push_key: 1,
+    hooks: 1,
     passwords: expect.any(Number) as number,
   });
   expect(await fingerprint()).not.toBe(old.fingerprint);

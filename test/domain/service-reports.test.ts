@@ -57,19 +57,29 @@ it('shows whoever runs the service what was reported anywhere, and nothing else'
   expect(all.map(shown)).toEqual([
     {
       ...common,
-      ...{ conversationId: threat.conversationId, seq: 1, text: 'a threat', createTime: threat.createTime },
-      ...{ groupTitle: undefined, reports: ['ben scares me'] },
+      conversationId: threat.conversationId,
+      seq: 1,
+      text: 'a threat',
+      createTime: threat.createTime,
+      groupTitle: undefined,
+      reports: ['ben scares me'],
     },
     {
       ...common,
-      ...{ conversationId: rude.conversationId, seq: rude.seq, text: 'rude', createTime: rude.createTime },
-      ...{ groupTitle: 'Cooks', reports: ['ben insults', 'ann '] },
+      conversationId: rude.conversationId,
+      seq: rude.seq,
+      text: 'rude',
+      createTime: rude.createTime,
+      groupTitle: 'Cooks',
+      reports: ['ben insults', 'ann '],
     },
   ]);
   await chat.changes.edit(eve, { ...threat, text: 'a joke', clientEditId: 'e' });
   await chat.administration.silence(root, { username: 'eve', silenced: true });
   expect((await chat.serviceReports.list(root, page)).items[0]).toMatchObject({
-    ...{ text: 'a joke', senderSilenced: true, editTime: expect.any(Number) as number },
+    text: 'a joke',
+    senderSilenced: true,
+    editTime: expect.any(Number) as number,
   });
   for (const nobody of [ann, eve].map(actorOf)) {
     expect(await reasonOf(chat.serviceReports.list(nobody, page))).toBe('ADMINISTRATORS_ONLY');

@@ -34,7 +34,13 @@ async function start() {
   const caller = await chat.sessions.authenticate(token);
   renewals.length = 0;
   return {
-    ...{ store: watched, chat, clock, login, token, caller, renewals },
+    store: watched,
+    chat,
+    clock,
+    login,
+    token,
+    caller,
+    renewals,
     hold: (until: Promise<void>) => {
       held = until;
     },

@@ -21,14 +21,16 @@ const fates = { done: 120, killedBefore: 1, killedAfter: 2 };
 function partsOf(random: Random, kind: string, anchor: number): KeyPart[] {
   const [number, name] = [random.int(0, 2), random.pick(['ann', 'anna'])];
   const shapes: Record<string, KeyPart[]> = {
-    ...{
-      f: [anchor, number],
-      tw: [anchor, number],
-      r: [anchor, '👍', number, name],
-      o: [name, anchor, '👍'],
-    },
-    ...{ x: [number, anchor], tf: [number, anchor], tr: [number + 1, anchor], b: [name, anchor] },
-    ...{ a: [latestFirst(anchor)], ta: [latestFirst(anchor)] },
+    f: [anchor, number],
+    tw: [anchor, number],
+    r: [anchor, '👍', number, name],
+    o: [name, anchor, '👍'],
+    x: [number, anchor],
+    tf: [number, anchor],
+    tr: [number + 1, anchor],
+    b: [name, anchor],
+    a: [latestFirst(anchor)],
+    ta: [latestFirst(anchor)],
   };
   return ['c', groupId, kind, ...(shapes[kind] ?? [anchor])];
 }

@@ -28,7 +28,9 @@ it('gives nobody an account that is not proven to be theirs', async () => {
   const { ticket, code } = await prove('ann');
   const link = async (typed: string) =>
     one.signIns.finish({
-      ...{ ticket, code, username: '' },
+      ticket,
+      code,
+      username: '',
       existing: { username: 'ann', password: typed, deviceName: '' },
     });
   expect(await reasonOf(link('guessed'))).toBe('CREDENTIALS_WRONG');
@@ -282,7 +284,8 @@ it('leaves a leaver no way in of its own: no password, and no session from befor
 it('lets people of an exclusive provider in through no other one, unless they are owners', async () => {
   const staff = { id: 'staff', name: 'Staff', isExclusive: true, rules: {}, admits: [] };
   const { store, one, enter, prove, signIn } = await start({
-    ...{ isExclusive: false, others: [staff as unknown as SignInProvider] },
+    isExclusive: false,
+    others: [staff as unknown as SignInProvider],
   });
   const { caller: ann } = await enter('ann');
   await one.accounts.setFirstPassword(ann, password);

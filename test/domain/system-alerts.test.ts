@@ -77,7 +77,10 @@ it('notifies the members by push and email without any setup, and of a warning i
   const options: ChatOptions = {
     isMyTurn: () => true,
     push: {
-      ...{ accepts: () => true, isValid: () => true, mayWithdraw: () => true, pause: () => 0 },
+      accepts: () => true,
+      isValid: () => true,
+      mayWithdraw: () => true,
+      pause: () => 0,
       newKeyPair: () => ({ publicKey: key, privateKey: key }),
       close: () => undefined,
       send: (_, { text }) => {
@@ -86,7 +89,9 @@ it('notifies the members by push and email without any setup, and of a warning i
       },
     },
     mail: {
-      ...{ pages: () => ['https://a.example'], patience: day, interval: day },
+      pages: () => ['https://a.example'],
+      patience: day,
+      interval: day,
       service: {
         close: () => undefined,
         send: ({ text }) => {

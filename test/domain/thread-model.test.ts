@@ -17,8 +17,23 @@ import { MemoryStore } from '../testkit/store/memory-store.js';
 const runs = Number(process.env.HOLDFAST_MODEL_RUNS ?? 0);
 const names = ['ann', 'ben', 'cleo'] as const;
 const weights = {
-  ...{ send: 4, answer: 12, reply: 3, titled: 1, edit: 2, delete: 3, hide: 1, move: 3, title: 1, follow: 3 },
-  ...{ read: 2, readThread: 4, comeOrGo: 2, block: 1, topics: 1, cut: 1, look: 1 },
+  send: 4,
+  answer: 12,
+  reply: 3,
+  titled: 1,
+  edit: 2,
+  delete: 3,
+  hide: 1,
+  move: 3,
+  title: 1,
+  follow: 3,
+  read: 2,
+  readThread: 4,
+  comeOrGo: 2,
+  block: 1,
+  topics: 1,
+  cut: 1,
+  look: 1,
 };
 const types = Object.entries(weights).flatMap(([type, weight]) => Array<string>(weight).fill(type));
 

@@ -38,15 +38,17 @@ async function packAll(store: Store): Promise<void> {
 function fileRow(random: Random, id: string): Write {
   return put(
     tables.file.at(id).with({
-      ...{ ownerId: random.pick(['ann', 'ben']), name: random.pick(['a.txt', '\ufeffb', '写真.jpg', '']) },
-      ...{
-        type: 'text/plain',
-        size: random.int(0, 2 ** 31),
-        width: 0,
-        height: 0,
-        preview: random.chance(0.5),
-      },
-      ...{ state: 'complete', keepsDetails: false, createTime: 1.7e12 + random.int(0, 1e9) },
+      ownerId: random.pick(['ann', 'ben']),
+      name: random.pick(['a.txt', '\ufeffb', '写真.jpg', '']),
+
+      type: 'text/plain',
+      size: random.int(0, 2 ** 31),
+      width: 0,
+      height: 0,
+      preview: random.chance(0.5),
+      state: 'complete',
+      keepsDetails: false,
+      createTime: 1.7e12 + random.int(0, 1e9),
       useTime: 1.8e12 + random.int(0, 1e9),
       kind: random.chance(0.1) ? { type: 'sticker', id: '0000000a' } : null,
       ...(random.chance(0.1) && { reach: 'all' }),

@@ -34,7 +34,11 @@ async function startNodes(count: number) {
   const runs = new Map<string, number>();
   const startErasure = (nodeId: string) => {
     const erasure = new MemberErasure({
-      ...{ nodeId, engine: cluster.get(nodeId), now: () => clock.now, logger: cluster.log, pace },
+      nodeId,
+      engine: cluster.get(nodeId),
+      now: () => clock.now,
+      logger: cluster.log,
+      pace,
       others: () => others,
       jobObserver: { onStart: vi.fn(), onRun: () => void runs.set(nodeId, (runs.get(nodeId) ?? 0) + 1) },
     });
@@ -51,7 +55,11 @@ async function startNodes(count: number) {
   await nextChecks();
   const dataOf = (id: string) => join(cluster.nodeFolder(id), 'etcd');
   return {
-    ...{ cluster, clock, others, nextChecks, dataOf },
+    cluster,
+    clock,
+    others,
+    nextChecks,
+    dataOf,
     conditions: () => erasures.get('node1')?.conditions.map(({ message }) => message),
     pending: async (id: string) => (await ErasureLedger.read(cluster.nodeFolder(id))).record,
     /** As if another node had forwarded it. */

@@ -31,12 +31,10 @@ const links = [
   { src: 'https://a.example/i', alt: text },
 ];
 const alarm = {
-  ...{
-    AlarmName: text,
-    NewStateValue: 'ALARM',
-    NewStateReason: text,
-    StateChangeTime: '2027-01-04T09:00:00.000+0000',
-  },
+  AlarmName: text,
+  NewStateValue: 'ALARM',
+  NewStateReason: text,
+  StateChangeTime: '2027-01-04T09:00:00.000+0000',
   AlarmArn: 'arn:aws:cloudwatch:eu-west-1:1:alarm:a',
   Trigger: { Namespace: 'AWS/EC2', Dimensions: [{ name: 'a', value: text }] },
 };

@@ -38,7 +38,8 @@ async function sampleLines(): Promise<readonly Line[]> {
   const { integration } = await chat.integrations.create(ann, { conversationId, name: 'tool' });
   const labels = [{ name: 'env', value: 'test*', negated: false }];
   await chat.integrations.update(ann, {
-    ...{ conversationId, id: integration.id },
+    conversationId,
+    id: integration.id,
     rules: {
       rules: [rule({ labels, hours: 'off' })],
       workingHours: [[540, 1_020]],

@@ -63,30 +63,26 @@ export async function slackTargets(): Promise<Target[]> {
       const { ts: root } = await ann.say(id, 'root');
       const { ts } = await post('chat.postMessage', `channel=${channel}&text=own`);
       const fields = {
-        ...{
-          ...content,
-          channel: random.pick([channel, channel, '#ops', ann.user]),
-          user: ann.user,
-          users: ben.user,
-        },
-        ...{
-          ts,
-          timestamp: ts,
-          message_ts: ts,
-          thread_ts: root,
-          oldest: root,
-          latest: ts,
-          limit: '2',
-          cursor: '',
-        },
-        ...{
-          name: 'wave',
-          topic: 'a',
-          types: 'im',
-          filename: 'a.txt',
-          length: '5',
-          client_msg_id: `m${count}`,
-        },
+        ...content,
+        channel: random.pick([channel, channel, '#ops', ann.user]),
+        user: ann.user,
+        users: ben.user,
+
+        ts,
+        timestamp: ts,
+        message_ts: ts,
+        thread_ts: root,
+        oldest: root,
+        latest: ts,
+        limit: '2',
+        cursor: '',
+
+        name: 'wave',
+        topic: 'a',
+        types: 'im',
+        filename: 'a.txt',
+        length: '5',
+        client_msg_id: `m${count}`,
         files: [{ id: `F${'A'.repeat(32)}` }],
       };
       const given = varied(random, fields) ?? {};

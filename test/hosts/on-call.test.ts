@@ -53,7 +53,8 @@ async function startWorkspace() {
   onTestFinished(async () => toNtfy.close());
   const paging = {
     ntfy: { ...ntfy.settings, url: `http://${toNtfy.address}` },
-    ...{ pushover: pushover.settings, twilio: twilio.settings },
+    pushover: pushover.settings,
+    twilio: twilio.settings,
   };
   const cluster = await TestCluster.onHosts(5, { paging, web_addresses: origins }, { delay: 50 });
   await Promise.all(

@@ -90,7 +90,9 @@ const loggedIn: Record<Who, string> = { ...noToken, former: 'OK', other: 'OK', m
 /** For everybody who is logged in, with this outcome. */
 const loggedInBut = (outcome: string): Record<Who, string> => ({
   ...noToken,
-  ...{ former: outcome, other: outcome, member: outcome },
+  former: outcome,
+  other: outcome,
+  member: outcome,
 });
 /** What belongs to the conversation's members, or to a group's. */
 const members: Record<Who, string> = {
@@ -156,7 +158,11 @@ const aboutEncrypted: Rule = {
 const withoutProof: Rule = {
   may: loggedInBut('FailedPrecondition ENCRYPTION_DEVICE_UNAPPROVED'),
   request: ({ annsId }) => ({
-    ...{ keyProof: 'guessed', secrets: '{}', inbox: 'history', accountId: annsId, signature: 'signed' },
+    keyProof: 'guessed',
+    secrets: '{}',
+    inbox: 'history',
+    accountId: annsId,
+    signature: 'signed',
     device: { deviceId: 'phone', keys: '{}', fallbackKey: '{}' },
   }),
 };
@@ -419,7 +425,9 @@ const rules: Record<string, Rule> = {
   'holdfast.v1.ScheduledService.ScheduleMessage': {
     may: members,
     request: (_, value) => ({
-      ...{ id: 'later', target: { case: 'conversationId', value }, text: 'later' },
+      id: 'later',
+      target: { case: 'conversationId', value },
+      text: 'later',
       sendTime: { seconds: 1_730_000_000n },
     }),
   },

@@ -142,16 +142,27 @@ describe.each(['group', 'direct'] as const)("a bot's older token and a %s conver
     const before = await state();
     const { seq } = place;
     const request = {
-      ...{ ...place, place, kinds, accountId, accountIds: [accountId], seqs: [seq], threadSeq: seq },
-      ...{ text: 'a', title: 'a', name: 'a', query: 'secret', emoji: '👍', usernames: ['ann'] },
-      ...{
-        clientMessageId: 'a',
-        clientEditId: 'a',
-        clientReplyId: 'a',
-        clientGroupId: 'a',
-        clientFileId: 'a',
-      },
-      ...{ id: field(reply, 'id'), ids: [field(await wide.ok('ListPresses'), 'id')] },
+      ...place,
+      place,
+      kinds,
+      accountId,
+      accountIds: [accountId],
+      seqs: [seq],
+      threadSeq: seq,
+      text: 'a',
+      title: 'a',
+      name: 'a',
+      query: 'secret',
+      emoji: '👍',
+      usernames: ['ann'],
+
+      clientMessageId: 'a',
+      clientEditId: 'a',
+      clientReplyId: 'a',
+      clientGroupId: 'a',
+      clientFileId: 'a',
+      id: field(reply, 'id'),
+      ids: [field(await wide.ok('ListPresses'), 'id')],
     };
     const outcomes: Record<string, string> = {};
     const naming = methods.filter(
@@ -171,19 +182,27 @@ describe.each(['group', 'direct'] as const)("a bot's older token and a %s conver
     expect(methods).toHaveLength(methodsOfScopes.manage.size);
     // A new method that names no conversation must check the reach itself.
     expect(outcomes).toEqual({
-      ...{ ListConversations: '200', ListUnread: '200', ListPresses: '200', ConfirmPresses: '200' },
-      ...{
-        GetStatus: '200',
-        GetAccount: '200',
-        GetProfiles: '200',
-        GetPresence: '200',
-        SignalPresence: '200',
-      },
-      ...{ SetCommands: '200', DismissEphemeral: '200', ReplaceEphemeral: 'CONVERSATION_NOT_FOUND' },
-      ...{ CreateFile: '200', DeleteFile: 'FILE_NOT_FOUND', CreateGroup: 'BOT_REACH_DENIED' },
+      ListConversations: '200',
+      ListUnread: '200',
+      ListPresses: '200',
+      ConfirmPresses: '200',
+
+      GetStatus: '200',
+      GetAccount: '200',
+      GetProfiles: '200',
+      GetPresence: '200',
+      SignalPresence: '200',
+      SetCommands: '200',
+      DismissEphemeral: '200',
+      ReplaceEphemeral: 'CONVERSATION_NOT_FOUND',
+      CreateFile: '200',
+      DeleteFile: 'FILE_NOT_FOUND',
+      CreateGroup: 'BOT_REACH_DENIED',
       GetOnCall: 'SCHEDULE_NOT_FOUND',
       ListIncidents: '200',
-      ...{ Subscribe: 'stream', Upload: 'stream', Download: 'stream' },
+      Subscribe: 'stream',
+      Upload: 'stream',
+      Download: 'stream',
     });
     for (const [name, other] of [
       ['GetConversation', { handle: 'away' }],

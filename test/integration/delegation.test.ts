@@ -225,7 +225,9 @@ it.each([
   const nodes = [node('alpha', '203.0.113.1'), beta, node('gamma', '203.0.113.3', '2001:db8::3')];
   const parent = Object.assign(await ParentZoneServer.start(), { lines: linesOf(...nodes) });
   const monitor = new DelegationMonitor({
-    ...{ nodeId: 'alpha', settings: { zone, resolver: parent.address }, observer: undefined },
+    nodeId: 'alpha',
+    settings: { zone, resolver: parent.address },
+    observer: undefined,
     zone: () => ({ name: zone, nodes, current: true, caa: [] }),
     askNode: async (host, transport) =>
       silent.some((part) => `${host} ${transport}`.includes(part))

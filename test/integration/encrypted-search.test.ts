@@ -22,7 +22,9 @@ it('a device searches an encrypted conversation as a server would, and says what
     hits: [
       { message: { seq: first.seq }, excerpt: [{ text: 'The key is ' }, { text: 'rotated', found: true }] },
     ],
-    ...{ nextPageToken: '', isCut: false, missingBefore: 0 },
+    nextPageToken: '',
+    isCut: false,
+    missingBefore: 0,
   });
   expect(await texts('key')).toEqual(['Monkeys', 'Which', 'The']);
   expect(await texts('key', { bestFirst: true })).toEqual(['The', 'Monkeys', 'Which']);

@@ -7,7 +7,9 @@ import { startBotWorld, titled } from '../testkit/domain/bots.js';
 import { openPorts } from '../testkit/server/chat-ports.js';
 
 const event = (token: string, action: string) => ({
-  ...{ routing_key: token, event_action: action, dedup_key: 'disk' },
+  routing_key: token,
+  event_action: action,
+  dedup_key: 'disk',
   ...(action === 'trigger' && { payload: { summary: 'Disk', source: 'db', severity: 'critical' } }),
 });
 const card = (action: string) => titled(action === 'trigger' ? '[FIRING:1] Disk' : '[RESOLVED] Disk');

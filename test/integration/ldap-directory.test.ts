@@ -104,10 +104,20 @@ async function strange(answer: (socket: Socket) => void): Promise<LdapDirectory>
     server.close();
   });
   return new LdapDirectory({
-    ...{ name: 'Strange', rules: {}, newAccounts: true, mostLeavers: 20, patience: 300 },
+    name: 'Strange',
+    rules: {},
+    newAccounts: true,
+    mostLeavers: 20,
+    patience: 300,
     url: `ldap://127.0.0.1:${(server.address() as AddressInfo).port}`,
-    ...{ tls: 'none', ca: undefined, bindDn: 'cn=a', password: 'b', base: '', filter: '(a=*)' },
-    ...{ attributes: { username: 'a', displayName: 'b', id: 'c', groups: 'd' }, groupBase: undefined },
+    tls: 'none',
+    ca: undefined,
+    bindDn: 'cn=a',
+    password: 'b',
+    base: '',
+    filter: '(a=*)',
+    attributes: { username: 'a', displayName: 'b', id: 'c', groups: 'd' },
+    groupBase: undefined,
   });
 }
 
@@ -153,8 +163,13 @@ it('tells people apart whose ids are bytes, and finds POSIX groups of those who 
 
   // A namesake elsewhere in the directory is not the member.
   await slapd.add(`cn=Vendor,ou=people,${base}`, {
-    ...{ objectClass: ['inetOrgPerson', 'extensibleObject'], cn: 'Vendor', sn: 'Vendor', uid: 'ann' },
-    ...{ mail: 'ann@vendor.example ', userPassword: 'hers', objectSid: [Buffer.from('0106', 'hex')] },
+    objectClass: ['inetOrgPerson', 'extensibleObject'],
+    cn: 'Vendor',
+    sn: 'Vendor',
+    uid: 'ann',
+    mail: 'ann@vendor.example ',
+    userPassword: 'hers',
+    objectSid: [Buffer.from('0106', 'hex')],
   });
   expect(await directory.prove('ann@vendor.example', 'hers')).toMatchObject({ groups: [] });
   await slapd.add(`cn=ann2,ou=people,${base}`, {

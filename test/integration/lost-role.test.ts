@@ -81,11 +81,23 @@ it('an administrator does and sees nothing more once the role is taken away, at 
       const { id } = name === 'AssignGroupOwner' ? await orphanedGroupWith(username) : group;
       // Each method takes what it knows of it.
       const request = create(input, {
-        ...{ username: name === 'AddAccount' ? `${username}x` : username, password, role: 4, pattern: '*' },
-        ...{ conversationId, seq: 1n, seqs: [1n], silenced: true, settings: { logDays: 100 + made } },
-        ...{ invitationId: 'A'.repeat(22), level: 'info', clientMessageId: username, time: timestampNow() },
-        ...{ subject: { case: 'username', value: username }, held: true },
-        ...{ group: { case: 'conversationId', value: id }, retentionDays: made },
+        username: name === 'AddAccount' ? `${username}x` : username,
+        password,
+        role: 4,
+        pattern: '*',
+        conversationId,
+        seq: 1n,
+        seqs: [1n],
+        silenced: true,
+        settings: { logDays: 100 + made },
+        invitationId: 'A'.repeat(22),
+        level: 'info',
+        clientMessageId: username,
+        time: timestampNow(),
+        subject: { case: 'username', value: username },
+        held: true,
+        group: { case: 'conversationId', value: id },
+        retentionDays: made,
       });
       [left, hasRead] = [steps, false];
       const call = new RequestContext(base, `Bearer ${token}`, undefined, () => '');

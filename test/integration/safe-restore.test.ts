@@ -154,7 +154,10 @@ itLong(
     expect(succeeded(await node.command('restore', old.file, node.configPath))).toContain('already restored');
 
     const whileStarting = await restoreData({
-      ...{ configPath: node.configPath, nodeId: undefined, env: {}, withoutSessions: false },
+      configPath: node.configPath,
+      nodeId: undefined,
+      env: {},
+      withoutSessions: false,
       signal: new AbortController().signal,
       open: () => createReadStream(old.file),
       onChecked: () => undefined,

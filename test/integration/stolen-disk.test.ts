@@ -102,8 +102,12 @@ async function forge(rows: readonly Entry[], workspace: Workspace) {
     await store.commit({ checks: [], writes: [{ type: 'put', key, value }] });
   const [stolenKey] = await idsIn(store, tables.signingKey.range());
   const context: ChatContext = {
-    ...{ store, now: Date.now, elapsed: Date.now, random: randomBytes },
-    ...{ hasher: plainHasher, logger: silentLogger },
+    store,
+    now: Date.now,
+    elapsed: Date.now,
+    random: randomBytes,
+    hasher: plainHasher,
+    logger: silentLogger,
   };
   const { chat } = await startChat({ store, context, isMyTurn: () => false });
   const callerOf = async (accountId: string) => {

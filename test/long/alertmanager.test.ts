@@ -77,13 +77,11 @@ it("each of Alertmanager's alerts is there once and wakes people, while the lead
   const slackTo = (url: string) => ({ api_url: url, channel: '#ops', send_resolved: true });
   const alertmanager = await startAlertmanager({
     route: {
-      ...{
-        receiver: 'slack',
-        group_by: ['alertname'],
-        group_wait: '0s',
-        group_interval: '2s',
-        repeat_interval: '20s',
-      },
+      receiver: 'slack',
+      group_by: ['alertname'],
+      group_wait: '0s',
+      group_interval: '2s',
+      repeat_interval: '20s',
       routes: ways.map((receiver) => ({ receiver, continue: true })),
     },
     receivers: [

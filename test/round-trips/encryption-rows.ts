@@ -6,7 +6,10 @@ import { reads, writes, type Row } from './row.js';
 const deviceOf = (deviceId: string) => ({ deviceId, keys: '{}', fallbackKey: '{}' });
 const entryOf = (statement: string) => ({ statement, signature: 'signed' });
 const identityOf = (identityId: string) => ({
-  ...{ identityId, identity: '{}', secrets: '{}', keyProof },
+  identityId,
+  identity: '{}',
+  secrets: '{}',
+  keyProof,
   dehydrated: { device: deviceOf(`spare-${identityId}`), data: '{}' },
 });
 const channel = { title: 'Breach', usernames: ['ben'], entry: entryOf('first') };

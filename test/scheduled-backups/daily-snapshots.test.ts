@@ -36,7 +36,8 @@ it('a new server keeps private snapshots that bring it back from a damaged datab
   expect(
     JSON.parse((await shell.run(['--json', 'admin', 'last-backup', '--config', configPath])).out),
   ).toMatchObject({
-    ...{ backup_time: null, due: true },
+    backup_time: null,
+    due: true,
     backup_schedule: { local: true, last_success: { snapshot }, verified_time: expect.any(String) as string },
   });
   expect((await shell.run(['doctor', '--config', configPath])).out).toContain("don't replace an off-site");

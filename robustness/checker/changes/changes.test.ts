@@ -8,8 +8,15 @@ const place = { conversation, seq: 1 };
 /** Message 1 from Ann, with this text. */
 function state(text = 'first', more: Partial<SeenState> = {}): SeenState {
   return {
-    ...{ ...place, senderId: 'ann', clientMessageId: 'm1', text, deleted: text === '', replyTo: 0 },
-    ...{ pinned: false, reactions: [], ...more },
+    ...place,
+    senderId: 'ann',
+    clientMessageId: 'm1',
+    text,
+    deleted: text === '',
+    replyTo: 0,
+    pinned: false,
+    reactions: [],
+    ...more,
   };
 }
 

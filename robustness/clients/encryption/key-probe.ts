@@ -131,8 +131,11 @@ async function open(
   { conversationId, senderId, content }: Ciphertext,
 ): Promise<Content | undefined> {
   const event = JSON.stringify({
-    ...{ type: 'm.room.encrypted', event_id: '$event', origin_server_ts: 0 },
-    ...{ sender: userName(senderId), content: JSON.parse(content) as object },
+    type: 'm.room.encrypted',
+    event_id: '$event',
+    origin_server_ts: 0,
+    sender: userName(senderId),
+    content: JSON.parse(content) as object,
   });
   try {
     const settings = new DecryptionSettings(TrustRequirement.Untrusted);

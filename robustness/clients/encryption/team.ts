@@ -191,7 +191,9 @@ export class Team {
   private launch(device: Device): App {
     const { identities, password } = device.person;
     const app = new App({
-      ...{ saved: device.saved, folder: device.folder, password },
+      saved: device.saved,
+      folder: device.folder,
+      password,
       isDehydratedDue: () => this.random.chance(0.1),
       onDehydrated: () => this.note({ op: 'replaceDehydrated', ...by(device) }),
       onIdentity: (key) => {

@@ -42,8 +42,12 @@ async function startAuthority({ info, refusal }: Behavior) {
     if (request.url === `/info/${id}`) return info?.(response);
     if (request.url !== '/new-order')
       return send(request.url === '/new-account' ? 201 : 200, {
-        ...{ newNonce: at('nonce'), newAccount: at('new-account'), newOrder: at('new-order') },
-        ...{ renewalInfo: info && at('info/'), status: 'valid', certificate: at('chain') },
+        newNonce: at('nonce'),
+        newAccount: at('new-account'),
+        newOrder: at('new-order'),
+        renewalInfo: info && at('info/'),
+        status: 'valid',
+        certificate: at('chain'),
       });
     void json(request).then((body) => {
       const payload = Buffer.from((body as { payload: string }).payload, 'base64url').toString();
@@ -59,7 +63,10 @@ async function startAuthority({ info, refusal }: Behavior) {
   const settings = { directory, email: undefined, ca, now: () => 0 };
   const order = async () =>
     new AcmeAuthority(settings).order({
-      ...{ name: 'chat.test', replaces: chain, accountKey: newPrivateKey(), signal },
+      name: 'chat.test',
+      replaces: chain,
+      accountKey: newPrivateKey(),
+      signal,
       publish: async () => Promise.resolve(),
     });
   return { replaced, order, read: async () => readRenewalInfo(settings, chain, signal) };

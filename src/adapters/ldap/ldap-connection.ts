@@ -31,11 +31,15 @@ export async function withDirectory<T>(
     // Read for each connection, because certificates are replaced.
     const trust: ConnectionOptions = {
       ...(ca !== undefined && { ca: await readFile(ca) }),
-      ...{ host, minVersion: 'TLSv1.2' as const, ...(isIP(host) === 0 && { servername: host }) },
+      host,
+      minVersion: 'TLSv1.2' as const,
+      ...(isIP(host) === 0 && { servername: host }),
     };
     let sockets = 0;
     client = new Client({
-      ...{ url, timeout: patience, connectTimeout: patience },
+      url,
+      timeout: patience,
+      connectTimeout: patience,
       ...(protocol === 'ldaps:' && { tlsOptions: trust }),
       // The library connects again when a connection is lost. That one would be neither encrypted nor authenticated.
       createConnection: ((port: number, at: string) => {

@@ -53,7 +53,10 @@ async function groupsAbove(client: Client, settings: LdapSettings, entry: Entry)
     ...(uid === undefined ? [] : [new EqualityFilter({ attribute: 'memberUid', value: uid })]),
   ];
   const { searchEntries } = await client.search(groupBase, {
-    ...{ scope: 'sub', filter: new OrFilter({ filters }), attributes: ['1.1'], paged: true },
+    scope: 'sub',
+    filter: new OrFilter({ filters }),
+    attributes: ['1.1'],
+    paged: true,
   });
   return [...named, ...searchEntries.map(({ dn }) => dn)];
 }

@@ -45,8 +45,11 @@ export function readTags(html: string, reader: TagReader): void {
       ontext: (start, end) => reader.text?.(html.slice(start, end)),
       ontextentity: (code) => reader.text?.(String.fromCodePoint(code)),
       isInForeignContext: () => reader.isInDrawing?.() ?? false,
-      ...{ oncdata: ignore, oncomment: ignore, ondeclaration: ignore },
-      ...{ onprocessinginstruction: ignore, onend: ignore },
+      oncdata: ignore,
+      oncomment: ignore,
+      ondeclaration: ignore,
+      onprocessinginstruction: ignore,
+      onend: ignore,
     },
   );
   tokenizer.write(html);

@@ -86,11 +86,13 @@ export class OidcConnection {
     ];
     const url = client.buildAuthorizationUrl(this.config, {
       ...parameters,
-      ...{ redirect_uri: redirect, scope: scopes.join(' '), state, nonce },
-      ...{
-        code_challenge: await client.calculatePKCECodeChallenge(verifier),
-        code_challenge_method: 'S256',
-      },
+      redirect_uri: redirect,
+      scope: scopes.join(' '),
+      state,
+      nonce,
+
+      code_challenge: await client.calculatePKCECodeChallenge(verifier),
+      code_challenge_method: 'S256',
     });
     return url.href;
   }
@@ -118,7 +120,9 @@ export class OidcConnection {
       return undefined;
     });
     return {
-      ...{ issuer, subject, sid: typeof sid === 'string' ? sid : '' },
+      issuer,
+      subject,
+      sid: typeof sid === 'string' ? sid : '',
       ...describePerson({ ...more, ...claims }, usernameClaim),
       groups: this.groupsOf(claims, more),
       verifiedAddress: verifiedAddressIn(claims) || verifiedAddressIn(more ?? {}),

@@ -49,12 +49,18 @@ export class Ntfy implements Provider {
       prompt === undefined || token === undefined
         ? []
         : origins.slice(0, maxButtons).map((origin, i) => ({
-            ...{ action: 'http', method: 'POST', url: origin + callbackPaths.ntfy + token, clear: true },
+            action: 'http',
+            method: 'POST',
+            url: origin + callbackPaths.ntfy + token,
+            clear: true,
             label: i === 0 ? prompt : `${prompt} (${i + 1})`,
           }));
     // Headers could carry neither line breaks nor all of Unicode.
     const json = {
-      ...{ topic, actions, click: page.link, priority: purpose === 'page' || purpose === 'test' ? 5 : 3 },
+      topic,
+      actions,
+      click: page.link,
+      priority: purpose === 'page' || purpose === 'test' ? 5 : 3,
       title: shorten(page.title.replace(/\s+/g, ' '), maxTitle),
       message: shorten(page.text, maxText),
       sequence_id: page.id,

@@ -50,10 +50,13 @@ export class Pushover implements Provider {
       if (validation.status === 400) return refusalOf(validation) ?? noDevice;
     }
     const response = await this.request('send', messagesPath, signal, {
-      ...{ user, title: shorten(page.title, maxTitle), message: shorten(page.text, maxText) },
+      user,
+      title: shorten(page.title, maxTitle),
+      message: shorten(page.text, maxText),
       ...(link !== undefined && link.length <= maxLink && { url: link }),
       ...((purpose === 'page' || purpose === 'test') && {
-        ...{ priority: '2', ...repeats[purpose] },
+        priority: '2',
+        ...repeats[purpose],
         ...(tag !== undefined && { tags: hashOf(tag) }),
         ...(origin && token && { callback: origin + callbackPaths.pushover + token }),
       }),

@@ -45,7 +45,8 @@ export class Twilio implements Provider {
     const { address, token } = page;
     const [origin] = origins;
     const response = await this.request(`/${resources[this.kind]}.json`, signal, {
-      ...{ To: address, From: this.settings.from },
+      To: address,
+      From: this.settings.from,
       ...(origin && token && { StatusCallback: withRetries(origin + callbackPaths.status + token) }),
       ...(this.kind === 'sms' ? smsForm(page, origins) : callForm(page, origins)),
     });

@@ -88,7 +88,9 @@ export class FilePictures implements Pictures {
     const cleaned = found && !keepDetails ? changes.apply(read) : undefined;
     const preview = width * height > 0 && width * height <= maxPixels && size <= maxBytes;
     return {
-      ...{ type, width, height },
+      type,
+      width,
+      height,
       preview: preview && (await this.isReadable(type)),
       ...(cleaned && { cleaned }),
     };

@@ -90,7 +90,10 @@ it('shows photos in HEIC where there is a program that reads them', async () => 
   const { pictures, preview } = await start();
   const file = { size: heic.length, keepDetails: false };
   expect(await pictures.examine(file, readerOf(heic))).toEqual({
-    ...{ type: 'image/heic', width: 64, height: 32, preview: true },
+    type: 'image/heic',
+    width: 64,
+    height: 32,
+    preview: true,
   });
   const small = await preview(heic, 'image/heic', 320);
   expect(small).toMatchObject({ width: 64, height: 32 });

@@ -22,7 +22,10 @@ async function start({ folder = '', incarnation = 'store', idleTime = 60_000 } =
 /** Writes some messages, all with the needle. */
 async function fill(index: ProcessIndex): Promise<void> {
   const put = Array.from({ length: count }, (_, i) => ({
-    ...{ seq: i + 1, time: i + 1, sender: 0, hasFile: false },
+    seq: i + 1,
+    time: i + 1,
+    sender: 0,
+    hasFile: false,
     texts: [`message ${i} has the needle`],
   }));
   const part = { first: 1, last: count, changes: 0, revision: 1 };

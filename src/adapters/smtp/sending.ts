@@ -55,9 +55,16 @@ export class Sending {
     const quick = Math.min(patience, connecting);
     this.connection = new SMTPConnection({
       name: ownName(senderOf(from).domain),
-      ...{ host, port, secure: tls === 'tls', requireTLS: tls === 'starttls', ignoreTLS: tls === 'none' },
-      ...{ connectionTimeout: quick, greetingTimeout: quick, dnsTimeout: quick },
-      ...{ socketTimeout: patience, socketCloseTimeout: 0 },
+      host,
+      port,
+      secure: tls === 'tls',
+      requireTLS: tls === 'starttls',
+      ignoreTLS: tls === 'none',
+      connectionTimeout: quick,
+      greetingTimeout: quick,
+      dnsTimeout: quick,
+      socketTimeout: patience,
+      socketCloseTimeout: 0,
       ...(socket && { connection: socket }),
     });
   }
@@ -103,7 +110,12 @@ export class Sending {
   private async compose({ to, subject, text, id = randomUUID(), stopLink }: Email, date: Date) {
     const { domain, ...from } = senderOf(this.settings.from);
     const node = new MailComposer({
-      ...{ from, to: { name: '', address: to }, subject, text, date, messageId: `<${id}@${domain}>` },
+      from,
+      to: { name: '', address: to },
+      subject,
+      text,
+      date,
+      messageId: `<${id}@${domain}>`,
       // Answering machines do not answer it (RFC 3834).
       headers: {
         'Auto-Submitted': 'auto-generated',
@@ -113,7 +125,8 @@ export class Sending {
           'List-Unsubscribe-Post': 'List-Unsubscribe=One-Click',
         }),
       },
-      ...{ disableFileAccess: true, disableUrlAccess: true },
+      disableFileAccess: true,
+      disableUrlAccess: true,
     }).compile();
     return { envelope: node.getEnvelope(), message: await node.build() };
   }

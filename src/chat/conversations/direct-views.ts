@@ -39,7 +39,10 @@ export class DirectViews {
     const record = head?.record ?? emptyHead(memberIds.length);
     const state = { info: { record: info, revision: 0 }, head: { record, revision: 0 } };
     return toConversation(id, state, accountId, {
-      ...{ headSeq: 0, readSeq: 0, unreadCount: 0, lastMessage: undefined },
+      headSeq: 0,
+      readSeq: 0,
+      unreadCount: 0,
+      lastMessage: undefined,
       ...(isBlocking(readableBy(record, accountId)) && { blocked: true }),
       ...(entry && notificationsOf(entry.record, now())),
     });

@@ -49,15 +49,14 @@ export class MessageUpdates {
   add(conversationId: string, seq: number): MessageUpdate {
     const update: MessageUpdate = {
       type: 'updated',
-      ...{
-        conversationId,
-        seq,
-        annotation: undefined,
-        record: undefined,
-        pins: false,
-        mentioned: [],
-        reacted: [],
-      },
+
+      conversationId,
+      seq,
+      annotation: undefined,
+      record: undefined,
+      pins: false,
+      mentioned: [],
+      reacted: [],
     };
     this.byName.set(`${conversationId} ${seq}`, update);
     return update;

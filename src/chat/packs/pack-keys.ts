@@ -22,8 +22,11 @@ export type Series = {
 };
 
 export const senderSeries: Series = {
-  ...{ kind: 's', first: 0, perPack: packSize / senderBlock },
-  ...{ perBlock: packSize / senderBlock, firstBlock: 0 },
+  kind: 's',
+  first: 0,
+  perPack: packSize / senderBlock,
+  perBlock: packSize / senderBlock,
+  firstBlock: 0,
 };
 export const messageSeries: Series = { kind: 'm', first: 1, perPack: packSize, perBlock: 256, firstBlock: 1 };
 

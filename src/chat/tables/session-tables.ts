@@ -70,8 +70,14 @@ export const sessionTables = {
       position: 10,
       lines: ({ record: { deviceName, client, browser, system, address, createTime, expireTime } }) => [
         {
-          ...{ type: 'session', device_name: deviceName, client, browser, system, address },
-          ...{ create_time: isoTime(createTime), expire_time: isoTime(expireTime) },
+          type: 'session',
+          device_name: deviceName,
+          client,
+          browser,
+          system,
+          address,
+          create_time: isoTime(createTime),
+          expire_time: isoTime(expireTime),
         },
       ],
     },

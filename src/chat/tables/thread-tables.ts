@@ -34,8 +34,15 @@ const threadRecord = defineRecord('thread', {
 });
 
 export const noReplies: ThreadRecord = {
-  ...{ answers: 0, tail: [], senders: [], lastTime: 0, lastMention: 0 },
-  ...{ titled: false, seeded: false, turn: 0, time: 0 },
+  answers: 0,
+  tail: [],
+  senders: [],
+  lastTime: 0,
+  lastMention: 0,
+  titled: false,
+  seeded: false,
+  turn: 0,
+  time: 0,
 };
 
 /** What counts need of an answer, so that they read no messages. Deleted with it. */

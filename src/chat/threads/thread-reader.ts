@@ -54,10 +54,16 @@ const nothingUnread: Unread = { seqs: [], mentions: 0, isOpen: false };
 export function sharedThread(id: string, root: number, row: ThreadRecord, people: MemberLookup): Thread {
   const names = row.senders.map((number) => people(number).username).reverse();
   return {
-    ...{ conversationId: id, seq: root, answerCount: row.answers },
-    ...{ lastSeq: row.tail.at(-1) ?? 0, lastTime: row.lastTime },
+    conversationId: id,
+    seq: root,
+    answerCount: row.answers,
+    lastSeq: row.tail.at(-1) ?? 0,
+    lastTime: row.lastTime,
     lastSenders: names.filter((name, i) => name !== '' && names.indexOf(name) === i),
-    ...{ following: false, readSeq: 0, unreadCount: 0, mentionCount: 0 },
+    following: false,
+    readSeq: 0,
+    unreadCount: 0,
+    mentionCount: 0,
   };
 }
 

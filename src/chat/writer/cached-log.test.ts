@@ -11,7 +11,12 @@ function start() {
   const follow = (seq: number, appended: number | null = null) =>
     log.follow(seq, 0, () => ({
       ...plainMessage,
-      ...{ sender: 0, ordinal: 0, createTime: 1, clientMessageId: `m${seq}`, text: '', appended },
+      sender: 0,
+      ordinal: 0,
+      createTime: 1,
+      clientMessageId: `m${seq}`,
+      text: '',
+      appended,
     }));
   return { log, follow };
 }

@@ -36,7 +36,9 @@ export class TakeoverPreparer {
   ) {
     this.periodEnd = context.elapsed() + period;
     this.job = new Job({
-      ...{ name: 'writer_takeover', observer: context.jobObserver, interval: period },
+      name: 'writer_takeover',
+      observer: context.jobObserver,
+      interval: period,
       run: async () => this.run(),
       // A failure costs only time, since a new writer reads whatever it lacks.
       onError: (err, failures) => {

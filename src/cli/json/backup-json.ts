@@ -4,7 +4,9 @@ import { iso } from './iso-time.js';
 export function backupScheduleJson(schedule: BackupSchedule): object {
   const { target, overdue, failures, lastSuccess: good, lastFailure: bad } = schedule;
   return {
-    ...{ target, overdue, failures },
+    target,
+    overdue,
+    failures,
     local: schedule.local ?? false,
     on_data_disk: schedule.onDataDisk ?? false,
     verified_time: schedule.verifiedTime === undefined ? null : iso(schedule.verifiedTime),

@@ -92,8 +92,13 @@ export function statusJson(status: ClusterStatus) {
     site_loss_survived_now: status.siteLossSurvivedNow ?? null,
     conditions: (status.conditions ?? []).map(
       ({ id, severity, nodeId, message, remedy, announced, delivery = null }) => ({
-        ...{ id, severity, node_id: nodeId || null },
-        ...{ message, remedy, announced, delivery },
+        id,
+        severity,
+        node_id: nodeId || null,
+        message,
+        remedy,
+        announced,
+        delivery,
       }),
     ),
   };
@@ -139,14 +144,13 @@ export function sessionJson(session: Session) {
     expire_time: iso(expireTime),
     current,
     ...(session.onCallToken && { on_call_token: true }),
-    ...{
-      client: client.replace('-', '_'),
-      browser,
-      system,
-      address,
-      use_time: iso(useTime),
-      new_device: isNew,
-    },
+
+    client: client.replace('-', '_'),
+    browser,
+    system,
+    address,
+    use_time: iso(useTime),
+    new_device: isNew,
   };
 }
 

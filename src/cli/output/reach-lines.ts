@@ -55,7 +55,13 @@ export function reachJson(reach: StepReach) {
   const { push, email, quiet, absent, inactive } = reach;
   return {
     reaches_nobody: reach.reachesNobody,
-    ...{ push, email, quiet, no_device: reach.noDevice, no_address: reach.noAddress, absent, inactive },
+    push,
+    email,
+    quiet,
+    no_device: reach.noDevice,
+    no_address: reach.noAddress,
+    absent,
+    inactive,
     contact: reach.contact,
     opted_out: reach.optedOut,
     empty_teams: reach.emptyTeams,

@@ -269,10 +269,15 @@ export function decodeEvent({ event, keywordHit }: api.SubscribeResponse): ChatE
       const { conversationId, seq, pinned, reactions, reacted, tallies } = event.value;
       return {
         type: 'messageMarked',
-        ...{ conversationId, seq: Number(seq), pinned },
+        conversationId,
+        seq: Number(seq),
+        pinned,
         reactions: reactions.map(({ emoji, count }) => ({ emoji, count })),
         reacted: reacted.map(({ emoji, accountId, username, removed, optionId }) => ({
-          ...{ emoji, accountId, username, removed },
+          emoji,
+          accountId,
+          username,
+          removed,
           ...(optionId > 0 && { optionId }),
         })),
         ...(tallies.length > 0 && { tallies: tallies.map(({ optionId, votes }) => ({ optionId, votes })) }),

@@ -3,8 +3,15 @@ import type { FileInfo, Message } from '../types.js';
 import { filesText, titledExcerpt } from './files-text.js';
 
 const file = (name: string, type: string, kind?: FileInfo['kind']): FileInfo => ({
-  ...{ id: 'f', name, type, size: 900, width: 0, height: 0 },
-  ...{ hasPreview: false, storedBytes: 900, complete: true },
+  id: 'f',
+  name,
+  type,
+  size: 900,
+  width: 0,
+  height: 0,
+  hasPreview: false,
+  storedBytes: 900,
+  complete: true,
   ...(kind && { kind }),
 });
 const voice = file('Voice message 1m02s ▁█▃.webm', 'audio/webm', {

@@ -9,17 +9,25 @@ const now = 1_000 * day;
 const nodes = (...healths: ClusterNode['health'][]) =>
   healths.map((health, i) => ({ id: `node${i + 1}`, health }) as ClusterNode);
 const schedule: BackupSchedule = {
-  ...{ target: 's3://backups', nextTime: now + day, overdue: false, failures: 0 },
+  target: 's3://backups',
+  nextTime: now + day,
+  overdue: false,
+  failures: 0,
   verifiedTime: now,
 };
 const unscheduled: ClusterStatus = {
-  ...{ nodeId: 'node1', nodes: nodes('healthy', 'healthy', 'healthy'), quotaBytes: 0 },
-  ...{ faultsToleratedNow: 1, faultsToleratedMax: 1 },
+  nodeId: 'node1',
+  nodes: nodes('healthy', 'healthy', 'healthy'),
+  quotaBytes: 0,
+  faultsToleratedNow: 1,
+  faultsToleratedMax: 1,
 };
 const healthy: ClusterStatus = { ...unscheduled, backupSchedule: schedule };
 const nobody = { usernames: [], count: 0, adminCount: 0, reachableAdminCount: 1, partial: false };
 const ready: Overview = {
-  ...{ unreachable: nobody, alertWebhook: false, heartbeat: true },
+  unreachable: nobody,
+  alertWebhook: false,
+  heartbeat: true,
   lastDrill: { createTime: now - day, people: 3, answered: 3 },
 };
 
@@ -96,7 +104,12 @@ it('only advises scheduled backups', () => {
 
 it('takes the severity of the worst condition, announced or not', () => {
   const conditions = (['warning', 'critical'] as const).map((severity) => ({
-    ...{ id: severity, severity, nodeId: '', message: '', remedy: '', announced: false },
+    id: severity,
+    severity,
+    nodeId: '',
+    message: '',
+    remedy: '',
+    announced: false,
   }));
   expect(judge({ ...healthy, conditions }, ready)).toEqual(['critical', 'conditions critical']);
 });

@@ -136,7 +136,10 @@ export class EncryptedFiles implements FileCipher {
         return part;
       });
     const file = {
-      ...{ name: cleanFileName(name), type, width, height },
+      name: cleanFileName(name),
+      type,
+      width,
+      height,
       ...(kind?.type === 'voice' && { voice: { seconds: kind.seconds, waveform: [...kind.waveform] } }),
       ...(previews && { previews: { small: add(previews.small), large: add(previews.large) } }),
       content: add(bytes),

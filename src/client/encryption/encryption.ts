@@ -256,8 +256,12 @@ export class Encryption implements EncryptionLayer {
       if (!known || !key) throw encryptionError('ENCRYPTION_KEYS_MISSING', username);
       await people.exchange.teach([device.accountId, accountId]);
       return {
-        ...{ accountId, username: shownName(known), key, hasChanged: known.changed !== undefined },
-        ...{ safetyNumber: safetyNumber(identityId, key), ...(await this.detailsOf(accountId)) },
+        accountId,
+        username: shownName(known),
+        key,
+        hasChanged: known.changed !== undefined,
+        safetyNumber: safetyNumber(identityId, key),
+        ...(await this.detailsOf(accountId)),
       };
     });
   }

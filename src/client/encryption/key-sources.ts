@@ -157,8 +157,11 @@ export class KeySources {
   /** Throws MegolmDecryptionError. The caller decides how far to trust the sender. */
   async decrypt(conversationId: string, senderId: string, ciphertext: string): Promise<DecryptedRoomEvent> {
     const event = {
-      ...{ type: 'm.room.encrypted', event_id: '$event', origin_server_ts: 0 },
-      ...{ sender: userName(senderId), content: parseForeign(ciphertext) },
+      type: 'm.room.encrypted',
+      event_id: '$event',
+      origin_server_ts: 0,
+      sender: userName(senderId),
+      content: parseForeign(ciphertext),
     };
     const settings = new DecryptionSettings(TrustRequirement.Untrusted);
     return (await this.device.reader()).decryptRoomEvent(
@@ -189,7 +192,9 @@ export class KeySources {
       const keys = Object.entries((JSON.parse(request.body) as BackupBody).rooms).flatMap(
         ([room, { sessions }]) =>
           Object.entries(sessions).map(([keyId, one]) => ({
-            ...{ conversationId: idIn(room), keyId, firstIndex: one.first_message_index },
+            conversationId: idIn(room),
+            keyId,
+            firstIndex: one.first_message_index,
             data: JSON.stringify(one.session_data),
           })),
       );

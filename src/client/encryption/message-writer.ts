@@ -55,7 +55,10 @@ export class MessageWriter {
         ? await this.reader.fetch(conversationId, Number(threadSeq), options)
         : undefined;
       const draft = {
-        ...{ conversationId, clientMessageId, text, replyTo: Number(replyToSeq ?? 0) },
+        conversationId,
+        clientMessageId,
+        text,
+        replyTo: Number(replyToSeq ?? 0),
         threadSeq: Number(named && named.threadSeq > 0n ? named.threadSeq : (threadSeq ?? 0)),
         files: await this.files.uploaded(conversationId, fileIds),
       };

@@ -130,7 +130,11 @@ export class OwnIdentity {
       const { recoveryKey, sealed } = await sealSecrets(secrets, device.accountId);
       await device.update({ nextSecrets: secrets, unshownSecrets: sealed });
       await device.call(rpc.putIdentity, {
-        ...{ identityId, identity, secrets: sealed, keyProof: secrets.keyProof, lastItemId },
+        identityId,
+        identity,
+        secrets: sealed,
+        keyProof: secrets.keyProof,
+        lastItemId,
         previousIdentityId: server.identityId,
         previousKeyProof: earlier?.keyProof,
         dehydrated: await newDehydratedDevice(scratch, secrets),
@@ -196,8 +200,12 @@ export class OwnIdentity {
     if (!(await device.record())) {
       device.closeMachine();
       const record: DeviceRecord = {
-        ...{ sessionId: server.sessionId, deviceId: parts.random.id(), versions: {}, marks: [server.mark] },
-        ...{ generation: rewinds.generation, sessionIds: sessionIdsIn(server) },
+        sessionId: server.sessionId,
+        deviceId: parts.random.id(),
+        versions: {},
+        marks: [server.mark],
+        generation: rewinds.generation,
+        sessionIds: sessionIdsIn(server),
       };
       await device.set('device', record);
     }

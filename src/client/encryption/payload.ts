@@ -96,8 +96,15 @@ export function fileInfoOf({
   const type = harmlessTypes.test(claimed) ? claimed : 'application/octet-stream';
   const kind = voice && { type: 'voice' as const, ...voice };
   return {
-    ...{ id, name: cleanFileName(name), type, size, width, height },
-    ...{ hasPreview: previews !== undefined, storedBytes: size, complete: true },
+    id,
+    name: cleanFileName(name),
+    type,
+    size,
+    width,
+    height,
+    hasPreview: previews !== undefined,
+    storedBytes: size,
+    complete: true,
     ...(kind && fitsKind(kind, { type, size }) && { kind }),
   };
 }

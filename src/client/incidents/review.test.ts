@@ -19,7 +19,13 @@ const unresolved = {
 } as Incident;
 const incident: Incident = { ...unresolved, status: 'resolved', resolveTime: at(70) };
 const marked = (message: Message, more = {}): IncidentEntry => ({
-  ...{ type: 'message', time: at(20), by: 'ann', message, update: false, inTimeline: true, followUp: true },
+  type: 'message',
+  time: at(20),
+  by: 'ann',
+  message,
+  update: false,
+  inTimeline: true,
+  followUp: true,
   ...more,
 });
 const entries: readonly IncidentEntry[] = [

@@ -67,7 +67,9 @@ export class InvitationClient extends ServiceClient {
     return {
       ...pick(reply, 'nextPageToken', 'waiting', 'mailAvailable', 'delay'),
       items: reply.invitees.map((one) => ({
-        ...{ id: one.id, failure: one.failure, ...decodePerson(one.person) },
+        id: one.id,
+        failure: one.failure,
+        ...decodePerson(one.person),
         state: inviteeStates[one.state - 1] ?? 'notInvited',
         role: serviceRoles.nameOf(one.role) ?? 'member',
         updateTime: one.updateTime ? decodeTime(one.updateTime) : 0,

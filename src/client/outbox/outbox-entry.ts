@@ -64,7 +64,14 @@ export function view({ record, state, problem, sentBytes }: OutboxItem): OutboxE
   const content = expectedContent({ ...record, forwardedFrom: record.forward && '' });
   const problemNow = refusal ?? problem;
   return {
-    ...{ key, clientMessageId, target, text, addTime, state: shown, problem: problemNow, tried },
+    key,
+    clientMessageId,
+    target,
+    text,
+    addTime,
+    state: shown,
+    problem: problemNow,
+    tried,
     ...extrasOf({ ...record, content }),
     ...(sentBytes !== undefined && { sentBytes }),
     ...(record.followsUrgent && { followsUrgent: true }),

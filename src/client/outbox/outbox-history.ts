@@ -94,7 +94,11 @@ export class OutboxHistory {
       kept.find((one) => one === seq),
     );
     return {
-      ...{ ...rebased, ...resumed, replyTo, threadSeq, refusal: { reason, message } },
+      ...rebased,
+      ...resumed,
+      replyTo,
+      threadSeq,
+      refusal: { reason, message },
       alsoToGroup: threadSeq !== undefined && record.alsoToGroup,
       forward: lacksOriginal ? undefined : forward,
     };

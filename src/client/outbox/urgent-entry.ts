@@ -26,7 +26,12 @@ export function filesAfter(record: OutboxRecord, message: Message): OutboxRecord
   const { conversationId, seq, createTime, threadSeq } = message;
   const id = clientMessageId + filesSuffix;
   return {
-    ...{ order, target, addTime, generation, files, threadSeq },
+    order,
+    target,
+    addTime,
+    generation,
+    files,
+    threadSeq,
     key: key + filesSuffix,
     clientMessageId: id.length <= maxIdLength ? id : key + filesSuffix,
     text: '',

@@ -32,8 +32,17 @@ export class SentLog {
     const { conversationId, seq, createTime, clientMessageId, replyTo, threadSeq, alsoToGroup, title } =
       message;
     const record = {
-      ...{ generation: this.rewinds.generation, conversationId, seq, createTime, clientMessageId },
-      ...{ threadSeq, alsoToGroup, title, forward, quietly, referents },
+      generation: this.rewinds.generation,
+      conversationId,
+      seq,
+      createTime,
+      clientMessageId,
+      threadSeq,
+      alsoToGroup,
+      title,
+      forward,
+      quietly,
+      referents,
       replyTo: replyTo === threadSeq ? undefined : replyTo,
       target: { ...target, conversationId },
       text: ownText(message),

@@ -72,10 +72,13 @@ function encodeWeek(hours: readonly WeeklyHours[] | undefined) {
 function decodeQuiet(quiet: ApiQuietHours | undefined): QuietHours {
   const { timeZone = '', week, quietUntil, periods = [], people = [], words = [] } = quiet ?? {};
   return {
-    ...{ timeZone, hours: decodeWeek(week), periods: periods.map(decodePeriod) },
+    timeZone,
+    hours: decodeWeek(week),
+    periods: periods.map(decodePeriod),
     ...(quietUntil && { until: decodeTime(quietUntil) }),
     people: people.map(({ accountId, username }) => ({ accountId, username })),
-    ...{ words, mentions: quiet?.mentions ?? false },
+    words,
+    mentions: quiet?.mentions ?? false,
     ...(quiet?.urgent !== undefined && { urgent: quiet.urgent }),
     ...(quiet?.escalations === false && { escalations: false }),
     conversations: (quiet?.conversations ?? []).map((own) => ({

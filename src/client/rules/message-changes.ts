@@ -69,8 +69,15 @@ export function withPin(message: Message, isPinned: boolean): Message {
 export function asDeleted(message: Message): Message {
   const { conversationId, seq, senderId, sender, senderDeleted, createTime, clientMessageId } = message;
   return {
-    ...{ conversationId, seq, senderId, sender, senderDeleted },
-    ...{ text: '', createTime, clientMessageId, deleted: true },
+    conversationId,
+    seq,
+    senderId,
+    sender,
+    senderDeleted,
+    text: '',
+    createTime,
+    clientMessageId,
+    deleted: true,
     ...(message.threadSeq !== undefined && { threadSeq: message.threadSeq }),
   };
 }

@@ -32,7 +32,10 @@ async function start(changed: ListChange = 'savedChanged', dropsOutdated = false
   const pass = async (milliseconds = 100) => vi.advanceTimersByTimeAsync(milliseconds);
   await pass();
   return {
-    ...{ list, requests, onItems, pass },
+    list,
+    requests,
+    onItems,
+    pass,
     respond: async (response: string[] | Error) => {
       requests.at(-1)?.(response);
       await pass();

@@ -11,7 +11,13 @@ import { LiveList, type ListModel } from './live-list.js';
 const freshFor = 86_400_000;
 
 const never: QuietHours = {
-  ...{ timeZone: '', hours: [], periods: [], people: [], words: [], mentions: false, conversations: [] },
+  timeZone: '',
+  hours: [],
+  periods: [],
+  people: [],
+  words: [],
+  mentions: false,
+  conversations: [],
 };
 
 /** The user's quiet hours, as last reported by a server. Listeners are also called when quiet hours begin or end. */

@@ -4,8 +4,15 @@ import type { Outline, Post } from './outline.js';
 import { outlineStyles } from './outline-styles.js';
 
 const tags: Partial<Record<AnyNode['kind'], string>> = {
-  ...{ bold: 'strong', italic: 'em', strike: 's', code: 'code', quote: 'blockquote' },
-  ...{ block: 'pre', list: 'ul', table: 'table', row: 'tr' },
+  bold: 'strong',
+  italic: 'em',
+  strike: 's',
+  code: 'code',
+  quote: 'blockquote',
+  block: 'pre',
+  list: 'ul',
+  table: 'table',
+  row: 'tr',
 };
 
 /** One file without scripts or anything to load. Every string of the outline passes through `escaped`. */

@@ -85,7 +85,11 @@ export class PostBuilder {
       };
     const urgency = this.urgency(detailed, day);
     return {
-      ...{ ...stamp, author, isContinued, title: message.title ?? '', replies: [] },
+      ...stamp,
+      author,
+      isContinued,
+      title: message.title ?? '',
+      replies: [],
       context: this.context(message),
       text: textOf(message),
       attachments: attachmentsOf(message),

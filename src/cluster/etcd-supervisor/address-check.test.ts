@@ -21,7 +21,12 @@ function folderOf(peers: Peers = before) {
     const view = {
       clusterId: 'one',
       members: Object.entries(members).map(([id, at]) => ({
-        ...{ id, name: id, address: at, urls: [], learner: false, started: true },
+        id,
+        name: id,
+        address: at,
+        urls: [],
+        learner: false,
+        started: true,
       })),
     };
     return checkAddresses({

@@ -33,7 +33,11 @@ function start(revision: bigint, hashOf: (address: string, revision: bigint) => 
   } as unknown as PeerClient;
   const ignore = () => undefined;
   const check = new DivergenceCheck({
-    ...{ client, peers, compactions, own: 'own', interval: 1 },
+    client,
+    peers,
+    compactions,
+    own: 'own',
+    interval: 1,
     logger: { debug: ignore, info: ignore, warn: ignore, error: ignore },
     onDiverged: () => (state.diverged = true),
   });

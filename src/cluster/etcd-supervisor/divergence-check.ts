@@ -150,8 +150,10 @@ export class DivergenceCheck {
     return members
       .filter(({ isLearner }) => !isLearner)
       .map(({ ID, name, peerURLs }) => ({
-        ...{ name, address: addressOf(peerURLs) },
-        ...{ isOwn: ID === header?.memberId, leads: ID === leader },
+        name,
+        address: addressOf(peerURLs),
+        isOwn: ID === header?.memberId,
+        leads: ID === leader,
       }));
   }
 

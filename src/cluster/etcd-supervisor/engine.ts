@@ -142,17 +142,15 @@ export class Engine {
       ? new TlsMove({ client, peers, folder, logger, relisten })
       : undefined;
     this.addressMove = new AddressMove({
-      ...{
-        etcd: client,
-        sharedStatus,
-        client: peers,
-        folder,
-        configured: options.peers,
-        listen,
-        names,
-        logger,
-        jobObserver,
-      },
+      etcd: client,
+      sharedStatus,
+      client: peers,
+      folder,
+      configured: options.peers,
+      listen,
+      names,
+      logger,
+      jobObserver,
       onDuplicate: (failure, supersededAt) =>
         void (this.yielding ??= this.yieldToCopy(failure, supersededAt)),
     });
@@ -168,7 +166,11 @@ export class Engine {
       move,
     });
     this.fallback = new NameFallback({
-      ...{ book: names, nodeId, hosts: [options.listenHost, options.clientHost], logger, jobObserver },
+      book: names,
+      nodeId,
+      hosts: [options.listenHost, options.clientHost],
+      logger,
+      jobObserver,
       peers: () => ({ ...this.knownPeers, ...options.peers }),
       answers: async (address, signal) => peers.answers(address, { deadline: 1_000, signal }),
       handOver: async () => handOver(client, peers, 3_000, this.end.signal),

@@ -64,8 +64,14 @@ function memberOf(size: () => bigint, defragment: () => Promise<object>) {
   const client = {
     status: vi.fn(async () =>
       Promise.resolve({
-        ...{ header: { memberId: 1n, clusterId: 1n, revision }, leader: 1n, errors: alarms() },
-        ...{ raftTerm: 1n, raftAppliedIndex: 1n, dbSize: size(), dbSizeInUse: size(), version: '3.5.30' },
+        header: { memberId: 1n, clusterId: 1n, revision },
+        leader: 1n,
+        errors: alarms(),
+        raftTerm: 1n,
+        raftAppliedIndex: 1n,
+        dbSize: size(),
+        dbSizeInUse: size(),
+        version: '3.5.30',
       }),
     ),
     memberList: async () => Promise.resolve({ members: [{ ID: 1n, name: 'node1', peerURLs: [] }] }),
@@ -125,8 +131,13 @@ function busyMember(size: bigint) {
     status: async () => {
       state.looks += 1;
       return Promise.resolve({
-        ...{ header: { memberId: 1n, clusterId: 1n, revision: (state.revision += 1n) }, leader: 1n },
-        ...{ raftTerm: 1n, raftAppliedIndex: 1n, dbSize: state.size, dbSizeInUse: state.size, errors: [] },
+        header: { memberId: 1n, clusterId: 1n, revision: (state.revision += 1n) },
+        leader: 1n,
+        raftTerm: 1n,
+        raftAppliedIndex: 1n,
+        dbSize: state.size,
+        dbSizeInUse: state.size,
+        errors: [],
       });
     },
     compact: async ({ revision }: { revision: bigint }) => Promise.resolve((state.compacted = revision)),

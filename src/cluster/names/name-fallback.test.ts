@@ -21,7 +21,10 @@ async function start(...gone: string[]) {
   const silent = new Set<string | undefined>();
   let runs = 0;
   const fallback = new NameFallback({
-    ...{ book, nodeId: 'a', peers: () => peers, logger: dns.logger },
+    book,
+    nodeId: 'a',
+    peers: () => peers,
+    logger: dns.logger,
     answers: async (address) => Promise.resolve(!silent.has(address)),
     handOver: async () => Promise.resolve(events.push('hand over')),
     restart: (reason) => events.push(reason),

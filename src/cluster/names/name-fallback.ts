@@ -67,7 +67,10 @@ export class NameFallback {
     const { logger, jobObserver, timing = defaultTiming } = options;
     this.timing = timing;
     this.job = new Job({
-      ...{ name: 'node_names', observer: jobObserver, interval: timing.interval, firstDelay: 0 },
+      name: 'node_names',
+      observer: jobObserver,
+      interval: timing.interval,
+      firstDelay: 0,
       rest: jobObserver?.rest,
       run: async () => this.check(),
       onError: (err, failures) => {

@@ -98,7 +98,11 @@ export function planConversation(found: FoundConversation, parts: PlanDependenci
   const unlisted = source.isFileComments?.(key) ? 'file_comments' : 'unlisted';
   const pair = present.map(({ accountId, username }) => ({ accountId, username }));
   return {
-    ...{ key, tally, handle, keeper, createTime },
+    key,
+    tally,
+    handle,
+    keeper,
+    createTime,
     label: handle === '' ? oneLine(title, maxTitle) || key : `#${handle}`,
     refusal: !channel ? unlisted : isOrphan ? 'closed' : (owner ?? keeper) ? undefined : 'nobody',
     direct: isDirect ? { source: sourceName, key: '', pair } : undefined,

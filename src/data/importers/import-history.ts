@@ -156,7 +156,11 @@ export async function importHistory(
     const { key, label, open, archived, tally, handle } = plan;
     const name = read.conversations[i]?.channel?.name;
     return {
-      ...{ key, label, open, archived, tally },
+      key,
+      label,
+      open,
+      archived,
+      tally,
       merged: channels.get(key)?.merge !== undefined,
       taken: channels.get(key)?.taken,
       kind: plan.direct ? 'direct' : 'group',

@@ -159,7 +159,10 @@ function requestOf(person: SourcePerson, username: string, sameAs: string): Impo
   const { key, kind, mark, title = '', timeZone = '' } = person;
   const displayName = oneLine(person.displayName.replace(/^[\s\p{Cc}\p{Cf}@#＠＃]+/u, ''), maxDisplayName);
   return {
-    ...{ key, username, sameAs, mark: mark.slice(0, 320) },
+    key,
+    username,
+    sameAs,
+    mark: mark.slice(0, 320),
     displayName: displayName === username ? '' : displayName,
     title: oneLine(title, maxJobTitle),
     timeZone: timeZone.slice(0, 64),

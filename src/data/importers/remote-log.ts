@@ -129,8 +129,13 @@ export class RemoteLog {
       const people = new People();
       const some = people.inReactions(someOf(reactions, at, at + importLimits.reactions));
       const { added, there, edited } = await this.target.changes({
-        ...{ place: this.place, seq: this.table.get(id), people: people.all, reactions: some },
-        ...{ text: at === 0 ? text : '', editTime, validateOnly },
+        place: this.place,
+        seq: this.table.get(id),
+        people: people.all,
+        reactions: some,
+        text: at === 0 ? text : '',
+        editTime,
+        validateOnly,
       });
       sum.added += added;
       sum.there += there;

@@ -73,7 +73,9 @@ export function jobReportOf(report: ImportReport): ImportJobReport {
   const listed = conversations.toSorted((a, b) => rank(a) - rank(b)).slice(0, maxListed);
   const remarks = Object.keys(personRemarks) as PersonRemark[];
   return {
-    ...{ program, dryRun, notes },
+    program,
+    dryRun,
+    notes,
     totals: totalsOf(report).map(([kind, count]) => countOf(kind, count)),
     people: people.map((one) => {
       const { key, displayName, mail, kind } = one.person;
@@ -92,7 +94,12 @@ function conversationOf(conversation: ConversationReport): ImportReportConversat
   const { key, label, kind, open, archived, result, why, renamedFrom, beside, merged, taken, tally } =
     conversation;
   return {
-    ...{ key, label, open, archived, result, merged },
+    key,
+    label,
+    open,
+    archived,
+    result,
+    merged,
     name: renamedFrom ?? (label.startsWith('#') ? label.slice(1) : ''),
     direct: kind === 'direct',
     why: why ?? '',

@@ -25,7 +25,10 @@ export async function runTask(
     const move = async (isDry: boolean) =>
       importHistory(read, target, {
         ...optionsOf(choices),
-        ...{ signal, dryRun: isDry, ...downloads, skipsUnreachable: true },
+        signal,
+        dryRun: isDry,
+        ...downloads,
+        skipsUnreachable: true,
         onProgress: (step, part) => onProgress(isDry ? 'comparing' : step, part),
         onUndecided: () => {
           if (!isDry) throw new Undecided();

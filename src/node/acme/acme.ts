@@ -172,7 +172,13 @@ export class Acme {
       const shared = config.cluster ? 'cluster' : 'server';
       const kind = name === this.wildcard ? 'zone' : name === settings.name ? shared : 'node';
       const renewal = new Renewal({
-        ...{ name, kind, now, elapsed, logger, store: this.store, certificates: this.certificates },
+        name,
+        kind,
+        now,
+        elapsed,
+        logger,
+        store: this.store,
+        certificates: this.certificates,
         nodeId,
         directory: settings.directory,
         authority: async () => this.loadAuthority(),

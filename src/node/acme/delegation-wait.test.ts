@@ -7,7 +7,10 @@ const hour = 3_600_000;
 function setUp(lookUp: () => string[]) {
   const world = { time: 1_000 * hour, lookUp };
   const wait = new DelegationWait({
-    ...{ zone: 'chat.test', ownName: 'alpha.chat.test', now: () => world.time, elapsed: () => world.time },
+    zone: 'chat.test',
+    ownName: 'alpha.chat.test',
+    now: () => world.time,
+    elapsed: () => world.time,
     lookUp: async () => Promise.resolve(world.lookUp()),
   });
   const isOver = async (after: number, order = {}) => {

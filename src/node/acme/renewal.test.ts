@@ -58,7 +58,12 @@ async function setUp(days = 90, kind: NameKind = 'cluster') {
       logger,
     });
     const renewal = new Renewal({
-      ...{ name, nodeId, directory, store, certificates, logger },
+      name,
+      nodeId,
+      directory,
+      store,
+      certificates,
+      logger,
       kind,
       authority: async () => Promise.resolve({ order, deactivate: async () => Promise.resolve() }),
       renewalInfo: async () => {

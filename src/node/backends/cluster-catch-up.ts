@@ -25,7 +25,9 @@ export function createCatchUp({ engine, cluster, ...common }: ClusterCatchUpDepe
   const { path, record } = engine.folder;
   const { nodeId } = record;
   return new AuthorityCatchUp({
-    ...{ ...common, nodeId, folder: new PkiFolder(path) },
+    ...common,
+    nodeId,
+    folder: new PkiFolder(path),
     knownNodes: async () => (await findKnownNodes(cluster(), path)).filter(({ name }) => name !== nodeId),
     ask: async (node, certificate, timeout, cancel) => {
       const { askByKey } = await import('../enrolment/join-client.js');

@@ -43,8 +43,14 @@ it.each([
     folder: { record: { peers: {} } },
   };
   const health = new ClusterHealth({
-    ...{ nodeId: 'a', engine, logger: silentLogger, member: () => undefined, members: () => [] },
-    ...{ hasDiskFault: () => false, isRaftPortBlocked: () => false, ownStatus: () => ({ id: 'a' }) },
+    nodeId: 'a',
+    engine,
+    logger: silentLogger,
+    member: () => undefined,
+    members: () => [],
+    hasDiskFault: () => false,
+    isRaftPortBlocked: () => false,
+    ownStatus: () => ({ id: 'a' }),
     peers: { statuses: new Map(), addresses: new Map(), announcedConditions: [], contactWith: () => 'full' },
     directory: { siteOf: () => '' },
   } as unknown as ClusterHealthDependencies);

@@ -61,7 +61,10 @@ export class ClusterHealth {
       rest,
     });
     this.job = new Job({
-      ...{ name: 'cluster_health', observer: undefined, interval, rest },
+      name: 'cluster_health',
+      observer: undefined,
+      interval,
+      rest,
       run: async () => this.check(),
     });
     let isPlanned = false;
@@ -98,7 +101,9 @@ export class ClusterHealth {
       conditions.push(nodeDown(nodeId, 'its etcd member has exited and has not come back'));
     if (isRaftPortBlocked())
       conditions.push({
-        ...{ id: 'RAFT_PORT_BLOCKED', severity: 'warning', nodeId },
+        id: 'RAFT_PORT_BLOCKED',
+        severity: 'warning',
+        nodeId,
         message: `The other nodes cannot connect to the Raft port of ${nodeId}, so it cannot lead the cluster.`,
         remedy: 'Check its firewall.',
       });
@@ -139,7 +144,9 @@ export class ClusterHealth {
     return [
       ...reported,
       ...clusterConditions({
-        ...{ nodeId, members, underRepair: repairs.map((one) => one.nodeId) },
+        nodeId,
+        members,
+        underRepair: repairs.map((one) => one.nodeId),
         isRepairBlocked: current.some((one) => one.id === 'REPAIR_BLOCKED' && one.nodeId === nodeId),
         hasJoined: engine.folder.record.clusterId !== undefined,
       }),
@@ -163,7 +170,9 @@ export class ClusterHealth {
     const known = listed.some(({ name }) => name === nodeId)
       ? listed
       : [...new Set([nodeId, ...Object.keys(engine.knownPeers)])].map((name) => ({
-          ...{ name, id: '', learner: false },
+          name,
+          id: '',
+          learner: false,
         }));
     const { statuses } = peers;
     return known

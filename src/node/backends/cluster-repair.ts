@@ -57,7 +57,12 @@ export class ClusterRepair {
       condemn: async (damage) => this.guard.condemn(damage),
     });
     this.guard = new SelfRepair({
-      ...{ ...common, engine, adopt, fail, configured: settings.peers, witnesses: this.witnesses },
+      ...common,
+      engine,
+      adopt,
+      fail,
+      configured: settings.peers,
+      witnesses: this.witnesses,
       onChange: () => dependencies.conditions.log(),
     });
     this.rowCopies = new RowCopies({
@@ -70,16 +75,14 @@ export class ClusterRepair {
     const repairs = new RepairStore(engine.client);
     const current = engine.sharedStatus.cache(async () => repairs.current());
     this.coordinator = new RepairCoordinator({
-      ...{
-        ...common,
-        store: {
-          read: async () => repairs.read(),
-          write: async (before, change) => repairs.write(before, change).finally(() => current.forget()),
-          current: async () => current.get(),
-        },
-        membership: engine.membership,
-        raft: engine.peers,
+      ...common,
+      store: {
+        read: async () => repairs.read(),
+        write: async (before, change) => repairs.write(before, change).finally(() => current.forget()),
+        current: async () => current.get(),
       },
+      membership: engine.membership,
+      raft: engine.peers,
       clusterId: () => engine.folder.record.clusterId,
       suspects: () => this.suspects,
       isReachedByOthers: async (id) =>

@@ -28,7 +28,9 @@ export class ClusterSchema {
   constructor(private readonly dependencies: ClusterSchemaDependencies) {
     const { serverData, directory, engine, onHoldChange, logger } = dependencies;
     this.hold = new UpgradeHold({
-      ...{ serverData, logger, now: Date.now },
+      serverData,
+      logger,
+      now: Date.now,
       readSchema: async () => readClusterSchema(engine.client, true),
       // An operator ends a hold on an older schema node by node, so it must not spread again.
       announced: () =>

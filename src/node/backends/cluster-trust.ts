@@ -83,7 +83,10 @@ export class ClusterTrust {
     this.tokens = own ? undefined : new ProcessTokens(engine.client, directory);
     this.stored = engine.sharedStatus.cache(async () => this.read());
     this.access = new PeerAccess({
-      ...{ secrets, directory, tokens: this.tokens, managed: own !== undefined },
+      secrets,
+      directory,
+      tokens: this.tokens,
+      managed: own !== undefined,
       members: () => this.members,
       onUnknown: () => {
         this.stored.forget();
@@ -91,16 +94,24 @@ export class ClusterTrust {
       },
     });
     this.reconciler = new SecretReconciler({
-      ...{ secrets, logger },
+      secrets,
+      logger,
       listMembers: async () => engine.membership.list(),
       elapsed: () => performance.now(),
     });
     this.pki =
       own &&
       new NodePki({
-        ...{ nodeId, engine, directory, logger, jobObserver, certificates: own },
+        nodeId,
+        engine,
+        directory,
+        logger,
+        jobObserver,
+        certificates: own,
         keys: new NodeKeys({
-          ...{ directory, client: engine.client, membership: engine.membership },
+          directory,
+          client: engine.client,
+          membership: engine.membership,
           readJoins: async (serializable) =>
             readJoinOutlook(new JoinStore(engine.client), clock.now(), serializable),
           ownPublicKey: createPublicKey(own.current.cert).export({ type: 'spki', format: 'pem' }).toString(),
@@ -119,11 +130,18 @@ export class ClusterTrust {
     this.catchUp =
       own &&
       createCatchUp({
-        ...{ engine, logger, jobObserver, hasLeader: dependencies.hasLeader },
+        engine,
+        logger,
+        jobObserver,
+        hasLeader: dependencies.hasLeader,
         cluster: () => ({ members: this.members, records: directory.all }),
       });
     this.job = new Job({
-      ...{ name: 'peer_access', observer: jobObserver, interval, cooldown, firstDelay: 0 },
+      name: 'peer_access',
+      observer: jobObserver,
+      interval,
+      cooldown,
+      firstDelay: 0,
       rest: jobObserver.rest,
       run: async () => this.check(),
       onError: (err) => logger.debug({ err }, "the members or the nodes' secrets cannot be read now"),

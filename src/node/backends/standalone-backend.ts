@@ -103,14 +103,19 @@ export class StandaloneBackend implements Backend, Cluster {
     const { config, logger } = options;
     this.conditions = new Conditions(logger, () => nodeConditions({ ...this.ownStatus, ...this.space }));
     this.spaceJob = new Job({
-      ...{ name: 'free_space', observer: undefined, interval: spaceInterval, firstDelay: 0 },
+      name: 'free_space',
+      observer: undefined,
+      interval: spaceInterval,
+      firstDelay: 0,
       run: async () => {
         await this.node();
       },
     });
     this.erasure = new DatabaseErasure(nodeId, store, logger);
     this.hold = new UpgradeHold({
-      ...{ serverData: config.serverData, logger, now: Date.now },
+      serverData: config.serverData,
+      logger,
+      now: Date.now,
       readSchema: async () => readSchema(store),
     });
     this.failure = store.failure.then(

@@ -89,8 +89,13 @@ export class Announcements {
 
 function newHistory(): History {
   return {
-    ...{ episodes: [], current: undefined, window: minWindow },
-    ...{ isPresent: false, isAnnounced: false, isFlapping: false },
-    ...{ lastSeen: -Infinity, lastAnnounced: -Infinity },
+    episodes: [],
+    current: undefined,
+    window: minWindow,
+    isPresent: false,
+    isAnnounced: false,
+    isFlapping: false,
+    lastSeen: -Infinity,
+    lastAnnounced: -Infinity,
   };
 }

@@ -45,7 +45,9 @@ export type ConditionsOptions = {
 };
 
 const checkFailed: Condition = {
-  ...{ id: 'CHECK_FAILED', severity: 'warning', nodeId: '' },
+  id: 'CHECK_FAILED',
+  severity: 'warning',
+  nodeId: '',
   message: 'A health check has failed, so this list may be incomplete.',
   remedy: 'Search the logs for "a health check failed", and report the error as a bug.',
 };
@@ -74,7 +76,10 @@ export class Conditions {
   ) {
     this.elapsed = options.elapsed ?? (() => performance.now());
     this.job = new Job({
-      ...{ name: 'conditions', observer: undefined, interval, rest: options.rest },
+      name: 'conditions',
+      observer: undefined,
+      interval,
+      rest: options.rest,
       run: () => this.update(),
       onError: (err, failures) => {
         if (failures === 1) logger.error({ err }, 'a health check failed');

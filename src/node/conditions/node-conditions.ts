@@ -30,7 +30,9 @@ export function nodeConditions(status: Status): Condition[] {
 
 /** All nodes fill up together, so it names none. */
 export const pagesRefused: Condition = {
-  ...{ id: 'PAGES_REFUSED', severity: 'critical', nodeId: '' },
+  id: 'PAGES_REFUSED',
+  severity: 'critical',
+  nodeId: '',
   message:
     'Storage is full, and new alerts or urgent messages are being rejected because the space reserved for them is running out.',
   remedy: 'Free up space now, and stop any tool that is flooding alerts (docs/admin/storage.md#space).',
@@ -44,18 +46,23 @@ function diskProblems({ fault, role, space, diskFreeBytes = 0n }: Status, name: 
     fault === NodeFault.DISK_FULL || (role === NodeRole.STANDALONE && space === SpaceLevel.FULL);
   if (fault === NodeFault.DISK_FAILING)
     problems.push({
-      ...{ id: 'DISK_FAILING', severity: 'critical' },
+      id: 'DISK_FAILING',
+      severity: 'critical',
       message: `The disk on ${name} is reporting errors.`,
       remedy: 'Replace the disk (docs/admin/failures.md).',
     });
   if (stopsMessages || bytes < free.full)
     problems.push({
-      ...{ id: 'DISK_FULL', severity: 'critical', remedy: makeRoom },
+      id: 'DISK_FULL',
+      severity: 'critical',
+      remedy: makeRoom,
       message: `The disk on ${name} is full, so ${name} cannot store new ${stopsMessages ? 'chat messages or ' : ''}files.`,
     });
   if (stopsMessages || bytes < free.low)
     problems.push({
-      ...{ id: 'DISK_LOW', severity: 'warning', remedy: makeRoom },
+      id: 'DISK_LOW',
+      severity: 'warning',
+      remedy: makeRoom,
       message: `The disk on ${name} has less than 1 GiB free.`,
     });
   return problems;
@@ -67,7 +74,8 @@ function clockProblems({ clockState, clockOffsetMs = 0n }: Status, name: string)
   if (clockState === ClockState.OUTVOTED)
     return [
       {
-        ...{ id: 'CLOCK_OFF', severity: 'warning' },
+        id: 'CLOCK_OFF',
+        severity: 'warning',
         message: `The clock on ${name} is ${offset} the clocks on most nodes, so ${name} is using their time.`,
         remedy: 'Turn on NTP on that machine: run "timedatectl set-ntp true".',
       },
@@ -75,7 +83,8 @@ function clockProblems({ clockState, clockOffsetMs = 0n }: Status, name: string)
   if (clockState === ClockState.UNCONFIRMED)
     return [
       {
-        ...{ id: 'CLOCK_UNCONFIRMED', severity: 'warning' },
+        id: 'CLOCK_UNCONFIRMED',
+        severity: 'warning',
         message: `Expired data is not being deleted, because a majority of the nodes has not confirmed the time on ${name}.`,
         remedy: 'Start any stopped nodes, and check NTP on all machines.',
       },
@@ -83,7 +92,8 @@ function clockProblems({ clockState, clockOffsetMs = 0n }: Status, name: string)
   if (clockState !== ClockState.JUMPED) return [];
   return [
     {
-      ...{ id: 'CLOCK_JUMPED', severity: 'critical' },
+      id: 'CLOCK_JUMPED',
+      severity: 'critical',
       message: `The clock on ${name} has jumped and is ${offset} the expected time, so expired data is not being deleted.`,
       remedy: `Correct the clock. If it is already correct, run "holdfast admin confirm-date YYYY-MM-DD" with today's date.`,
     },
@@ -95,13 +105,15 @@ function otherProblems(status: Status, name: string): Problem[] {
   const problems: Problem[] = [];
   if (role === NodeRole.STANDALONE && health !== NodeHealth.HEALTHY)
     problems.push({
-      ...{ id: 'STORE_UNAVAILABLE', severity: 'critical' },
+      id: 'STORE_UNAVAILABLE',
+      severity: 'critical',
       message: 'The server cannot write to its database, so it is rejecting new messages.',
       remedy: "The server's log has the cause, such as a failing disk or a backup command that has frozen.",
     });
   if (underReplicatedFiles + underReplicatedPacks > 0)
     problems.push({
-      ...{ id: 'COPIES_MISSING', severity: 'warning' },
+      id: 'COPIES_MISSING',
+      severity: 'warning',
       message: `Copies of some files or old messages are missing on ${name}.`,
       remedy:
         'They are copied automatically. Do not erase or replace any disk until that is done. ' +
@@ -111,13 +123,16 @@ function otherProblems(status: Status, name: string): Problem[] {
   // Harmless, and normal while a cluster is switched, so it has a longer delay.
   if (keys.length < differingSettings.length)
     problems.push({
-      ...{ id: 'DNS_PARTLY_ON', severity: 'warning', nodeId: '' },
+      id: 'DNS_PARTLY_ON',
+      severity: 'warning',
+      nodeId: '',
       message: 'Only some nodes have "dns" turned on.',
       remedy: 'Turn it on or off on all nodes (docs/admin/dns.md#switch-an-existing-cluster).',
     });
   if (keys.length > 0)
     problems.push({
-      ...{ id: 'SETTING_DIFFERS', severity: 'warning' },
+      id: 'SETTING_DIFFERS',
+      severity: 'warning',
       message: `These settings on ${name} differ from other nodes: ${keys.join(', ')}.`,
       remedy: 'Use the same values on all nodes, then restart the nodes you changed, one at a time.',
     });

@@ -24,7 +24,9 @@ export async function askServer(
 ): Promise<DnsResponse> {
   const edns = { extendedRcode: 0, ednsVersion: 0, flags: 0, flag_do: false, options: [] };
   const query: Packet = {
-    ...{ type: 'query', id: randomInt(65_536), questions: [question] },
+    type: 'query',
+    id: randomInt(65_536),
+    questions: [question],
     additionals: [{ type: 'OPT', name: '.', udpPayloadSize, ...edns }],
   };
   return (transport === 'UDP' ? overUdp : overTcp)(server, query, signal);

@@ -49,7 +49,9 @@ export async function blockedServers(
       .filter(({ id }) => id === nodeId)
       .map(({ host, transport }) => `${host} over ${transport}`);
     return {
-      ...{ id: 'NAME_SERVER_UNREACHABLE', severity: 'warning', nodeId },
+      id: 'NAME_SERVER_UNREACHABLE',
+      severity: 'warning',
+      nodeId,
       message: `${nodeId} is running, but does not answer DNS at ${places.join(' or ')}, so ${name} survives fewer failures than it could.`,
       remedy: 'Open port 53 for UDP and TCP in the firewall of that node (docs/admin/dns.md#port-53).',
     };

@@ -7,7 +7,9 @@ export function delegationConditions(zone: string, { state, differences }: Deleg
   if (state === 'missing')
     return [
       {
-        ...{ id: 'DELEGATION_MISSING', severity: 'critical', nodeId: '' },
+        id: 'DELEGATION_MISSING',
+        severity: 'critical',
+        nodeId: '',
         message: `The parent zone has no records for ${zone}, so nobody can open the workspace.`,
         remedy: `Create the records that ${showRecords} (docs/admin/dns.md).`,
       },
@@ -15,7 +17,9 @@ export function delegationConditions(zone: string, { state, differences }: Deleg
   if (state === 'unused')
     return [
       {
-        ...{ id: 'DELEGATION_UNUSED', severity: 'warning', nodeId: '' },
+        id: 'DELEGATION_UNUSED',
+        severity: 'warning',
+        nodeId: '',
         message: `"dns" is turned on, but ${zone} is not delegated to the nodes, so visitors can still be sent to a dead machine.`,
         remedy: 'Finish the switch, or turn "dns" off (docs/admin/dns.md#switch-an-existing-cluster).',
       },
@@ -25,7 +29,9 @@ export function delegationConditions(zone: string, { state, differences }: Deleg
       ? []
       : [
           {
-            ...{ id, severity: 'warning', nodeId: '' },
+            id,
+            severity: 'warning',
+            nodeId: '',
             message: `The delegation of ${zone} doesn't match the members. ${found.map(({ message }) => message).join(' ')} ${risk}`,
             remedy: `In the parent zone, make the changes that ${showRecords} (docs/admin/dns.md#check-the-delegation).`,
           },
@@ -54,7 +60,9 @@ export function nameServerConditions(nodeId: string, problems: readonly string[]
 /** `reason`: a clause. */
 export function uncheckedCondition(nodeId: string, zone: string, reason: string): Condition {
   return {
-    ...{ id: 'DELEGATION_UNCHECKED', severity: 'warning', nodeId },
+    id: 'DELEGATION_UNCHECKED',
+    severity: 'warning',
+    nodeId,
     message: `${nodeId} cannot check the delegation of ${zone}: ${reason}.`,
     remedy:
       "Check the parent domain's DNS and this node's resolver, and allow outgoing connections to port 53 (docs/admin/dns.md#check-the-delegation).",

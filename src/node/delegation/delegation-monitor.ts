@@ -32,7 +32,9 @@ export class DelegationMonitor {
 
   constructor(private readonly dependencies: DelegationMonitorDependencies) {
     this.job = new Job({
-      ...{ name: 'delegation_check', observer: dependencies.observer, firstDelay },
+      name: 'delegation_check',
+      observer: dependencies.observer,
+      firstDelay,
       interval: () => (this.failures + this.found.length > 0 ? intervals.troubled : intervals.calm),
       run: async () => this.check(),
       // The observer counts the failure, and reports a job that keeps failing.

@@ -12,7 +12,8 @@ async function start(other: ZoneRecord): Promise<ClusterZone> {
   const member = (id: string, zone: ZoneRecord) => ({ id, votes: true, record: { web: '', zone } });
   const zone = new ClusterZone({
     settings: { zone: 'chat.test', port: 0, listen: ['127.0.0.1'], addresses: undefined },
-    ...{ folder: await temporaryFolder(), observer: undefined },
+    folder: await temporaryFolder(),
+    observer: undefined,
     cluster: {
       own: () => member('a', serving),
       members: () => [member('a', serving), member('b', other)],

@@ -55,11 +55,16 @@ export class ClusterZone implements ZoneSource {
     const { port, listen } = settings;
     this.nameServer = new NameServer({ source: this, port, listen, log: logger, jobs: observer });
     this.rounds = new Job({
-      ...{ name: 'zone_readiness', observer, interval: roundInterval, firstDelay: 0 },
+      name: 'zone_readiness',
+      observer,
+      interval: roundInterval,
+      firstDelay: 0,
       run: () => this.round(),
     });
     this.saving = new Job({
-      ...{ name: 'zone_cache', observer, interval: saveInterval },
+      name: 'zone_cache',
+      observer,
+      interval: saveInterval,
       run: async () => this.members.save(),
       onError: (err, failures) => {
         if (failures === 1) logger.warn({ err }, "could not save the nodes' public addresses");
@@ -128,7 +133,10 @@ export class ClusterZone implements ZoneSource {
     const { settings, logger } = this.dependencies;
     this.view.hear(nodeId, said);
     const nodes = this.known.map(({ id, addresses, servesDns = false }) => ({
-      ...{ id, name: nodeName(id, settings.zone), addresses, servesDns },
+      id,
+      name: nodeName(id, settings.zone),
+      addresses,
+      servesDns,
       ready: addresses.length > 0 && this.view.isListed(id),
     }));
     const [authority, ...others] = new Set(this.known.map((member) => member.authority));

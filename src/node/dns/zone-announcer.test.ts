@@ -25,7 +25,9 @@ async function start(
   );
   const announced: OwnAddresses[] = [];
   const announcer = new ZoneAnnouncer({
-    ...{ config: readConfig(path, {}), certificates: undefined, observer: undefined },
+    config: readConfig(path, {}),
+    certificates: undefined,
+    observer: undefined,
     isTrusted: () => false,
     announce: (addresses) => announced.push(addresses),
     readMachine: async () => Promise.resolve([{ address: '203.0.113.1', isRouted: true }]),

@@ -5,7 +5,8 @@ import { temporaryFolder } from '../../../test/testkit/temporary-folder.js';
 import { ZoneMembers, type KnownMember, type ZoneMember } from './zone-members.js';
 
 const member = (id: string, addresses: string[], isConfigured = false): KnownMember => ({
-  ...{ id, votes: true },
+  id,
+  votes: true,
   record: { zone: { addresses, isConfigured } },
 });
 const [a, b] = [member('a', ['203.0.113.1']), member('b', ['203.0.113.2'])];

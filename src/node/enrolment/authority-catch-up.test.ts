@@ -28,7 +28,11 @@ async function ask(...responses: Offer[]) {
   await folder.install(same.certificate, same.trusted);
   const halt = vi.fn(() => Promise.resolve());
   const catchUp = new AuthorityCatchUp({
-    ...{ nodeId: 'a', folder, halt, logger: pino({ level: 'silent' }), jobObserver: undefined },
+    nodeId: 'a',
+    folder,
+    halt,
+    logger: pino({ level: 'silent' }),
+    jobObserver: undefined,
     knownNodes: () => Promise.resolve(responses.map((key, i) => ({ name: `n${i}`, address: '', key }))),
     ask: ({ key }) => {
       const offer = offers[key as Offer];

@@ -48,7 +48,9 @@ export class AuthorityCatchUp {
 
   constructor(private readonly dependencies: AuthorityCatchUpDependencies) {
     this.job = new Job({
-      ...{ name: 'authority_catch_up', observer: dependencies.jobObserver, interval },
+      name: 'authority_catch_up',
+      observer: dependencies.jobObserver,
+      interval,
       run: async () => this.run(),
       onError: (err) =>
         dependencies.logger.debug({ err }, 'the other nodes cannot be asked for certificates now'),

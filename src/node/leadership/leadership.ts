@@ -70,7 +70,10 @@ export class Leadership {
     const { nodeId, engine, member, isServing, logger, jobObserver } = dependencies;
     const now = (): number => performance.now();
     this.placement = new LeaderPlacement({
-      ...{ nodeId, version, now, logger },
+      nodeId,
+      version,
+      now,
+      logger,
       topology: () => this.topology,
       candidacyOf: async (id) => this.candidacyOf(id),
       // An unfit node may be unable to open a connection for a probe.
@@ -97,7 +100,8 @@ export class Leadership {
       onDoubt: (delay) => this.placementJob.wake(delay),
     });
     this.guard = new RaftPortGuard({
-      ...{ now, logger },
+      now,
+      logger,
       state: () => ({ leads: member()?.leads ?? false, serving: isServing() }),
       leadsNow: async () => (await this.memberNow())?.leads,
       reachesQuorum: async () => (isServing() && dependencies.isStorePrompt()) || this.reachesQuorum(),
@@ -128,7 +132,9 @@ export class Leadership {
         engine.maintenance.defragmenting || this.otherVoters.length === 0 ? 'skipped' : this.guard.step(),
     });
     const streams = new DeadStreams({
-      ...{ member, now, logger },
+      member,
+      now,
+      logger,
       probeVoters: async () => Promise.all(this.otherVoters.map(async (voter) => this.contactWith(voter))),
       startDuration: () => (engine.maintenance.defragmenting ? undefined : engine.startDuration),
       restartMember: () => {

@@ -16,7 +16,8 @@ async function setUp() {
   const serverData = await temporaryFolder();
   const world = { schema: older, now: 0, announced: [] as Hold[] };
   const hold = new UpgradeHold({
-    ...{ serverData, logger: pino({ level: 'silent' }) },
+    serverData,
+    logger: pino({ level: 'silent' }),
     readSchema: async () => Promise.resolve(world.schema),
     announced: () => world.announced,
     now: () => world.now,

@@ -48,7 +48,9 @@ export class UpgradeHold {
     const since = new Date(this.current.time).toISOString().slice(0, 10);
     return [
       {
-        ...{ id: 'UPGRADE_HELD', severity: 'warning', nodeId: '' },
+        id: 'UPGRADE_HELD',
+        severity: 'warning',
+        nodeId: '',
         message: `The upgrade has been on hold since ${since}, so some new features and security improvements are turned off.`,
         remedy: 'If you no longer need to go back to the previous version, run "holdfast upgrade finalize".',
       },

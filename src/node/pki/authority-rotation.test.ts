@@ -57,21 +57,21 @@ async function setUp(names: string, older = '') {
     };
     const list = () => Promise.resolve(nodes.map((one) => ({ ...one, started: true, tls: true })));
     const keys = new NodeKeys({
-      ...{ client: etcd, directory, ownPublicKey: name === older ? old.certificate : ownPublicKey },
+      client: etcd,
+      directory,
+      ownPublicKey: name === older ? old.certificate : ownPublicKey,
       membership: { list, current: list },
       readJoins: () => Promise.resolve(joins),
     });
     const part = new AuthorityRotation({
-      ...{
-        nodeId: name,
-        store,
-        folder,
-        member,
-        keys,
-        elapsed,
-        now: Date.now,
-        logger: pino({ level: 'silent' }),
-      },
+      nodeId: name,
+      store,
+      folder,
+      member,
+      keys,
+      elapsed,
+      now: Date.now,
+      logger: pino({ level: 'silent' }),
       outages: new MemberOutages(
         (one) => (loading.has(one) ? 'down' : down.has(one) ? 'silent' : 'healthy'),
         elapsed,
@@ -142,8 +142,23 @@ async function setUp(names: string, older = '') {
   };
   await run(1);
   return {
-    ...{ etcd, store, old, joins, down, loading, nodes, directory, node, create, remove },
-    ...{ run, finish, waitsFor, beginByHand, expectNothing, authority },
+    etcd,
+    store,
+    old,
+    joins,
+    down,
+    loading,
+    nodes,
+    directory,
+    node,
+    create,
+    remove,
+    run,
+    finish,
+    waitsFor,
+    beginByHand,
+    expectNothing,
+    authority,
   };
 }
 

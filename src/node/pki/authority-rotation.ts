@@ -140,8 +140,13 @@ export class AuthorityRotation {
     const next = await makeClusterAuthority(previous.at(-1));
     await folder.writeAuthority(next, 'next');
     const begun: Rotation = {
-      ...{ step: 'trust', certificate: next.certificate, previous, coordinator },
-      ...{ done: [], publicKeys: {}, issued },
+      step: 'trust',
+      certificate: next.certificate,
+      previous,
+      coordinator,
+      done: [],
+      publicKeys: {},
+      issued,
     };
     const also = [deletePrefix(joinPrefix), ...forgetStrays];
     // An operator's request is in the audit log before it begins.

@@ -82,7 +82,9 @@ export function unexplainedStall(names: readonly string[]): Obstacle {
 /** A rotation that is about to begin by itself. */
 export function rotationDue(nodeId: string, strays: readonly string[]): Condition {
   return {
-    ...{ id: 'CA_ROTATION_DUE', severity: 'warning', nodeId },
+    id: 'CA_ROTATION_DUE',
+    severity: 'warning',
+    nodeId,
     message: `A certificate authority (CA) rotation is due. Until it has finished, the Raft ports accept the certificate of ${strays.join(', and of ')}.`,
     remedy: `Keep all nodes running, and it starts by itself. To start it now, run ${byHand}.`,
   };
@@ -95,7 +97,9 @@ export function rotationWaiting(nodeId: string, strays: readonly string[], obsta
       ? `The Raft ports still accept the certificate of ${strays.join(', and of ')}.`
       : 'The Raft ports still accept the old certificates.';
   return {
-    ...{ id: 'CA_ROTATION_WAITING', severity: 'warning', nodeId },
+    id: 'CA_ROTATION_WAITING',
+    severity: 'warning',
+    nodeId,
     message: `${exposure} The certificate authority (CA) rotation is on hold because ${obstacle.reason}.`,
     remedy: obstacle.remedy,
   };

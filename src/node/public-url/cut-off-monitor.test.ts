@@ -29,7 +29,9 @@ it.each([
   const pause = vi.fn<TcpPort['pause']>();
   const runs: string[] = [];
   const monitor = new CutOffMonitor({
-    ...{ config: readConfig(path, {}), folder, logger: pino({ enabled: false }) },
+    config: readConfig(path, {}),
+    folder,
+    logger: pino({ enabled: false }),
     web: { ready: false, port: { pause } as unknown as TcpPort },
     addresses: () => ({ servers: [], webServers: [] }),
     observer: { onStart: () => undefined, onRun: (name) => runs.push(name) },

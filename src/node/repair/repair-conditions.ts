@@ -34,14 +34,18 @@ export function describeDamage({ kind, detail }: Damage): string {
 export function damageConditions(node: DamagedNode, waiting?: string): Condition[] {
   const { nodeId, diskFailing } = node;
   const damaged: Condition = {
-    ...{ id: 'NODE_DAMAGED', severity: 'critical', nodeId },
+    id: 'NODE_DAMAGED',
+    severity: 'critical',
+    nodeId,
     message: `${nodeId} is out of service because ${describeDamage(node)}.${waiting === undefined ? '' : ` Its repair is on hold: ${withPeriod(waiting)}`}`,
     remedy: diskFailing
       ? 'The node will not repair itself until an operator steps in.'
       : 'Keep the node running. It repairs itself as long as a majority of the nodes is healthy.',
   };
   const failing: Condition = {
-    ...{ id: 'DISK_FAILING', severity: 'critical', nodeId },
+    id: 'DISK_FAILING',
+    severity: 'critical',
+    nodeId,
     message: `${nodeId} has needed repeated repairs, so its disk is probably failing.`,
     remedy:
       'Replace the disk or the machine. To repair the node anyway, run "holdfast node repair" on its machine.',
@@ -61,7 +65,9 @@ export function repairBlocked(nodeId: string, missing: MissingNodes): Condition 
   const recover =
     'create a new cluster from the remaining data with "holdfast recover" (docs/admin/recovery.md).';
   return {
-    ...{ id: 'REPAIR_BLOCKED', severity: 'critical', nodeId },
+    id: 'REPAIR_BLOCKED',
+    severity: 'critical',
+    nodeId,
     message: `${nodeId} cannot be repaired without a healthy majority: ${describeMissing(missing)}.`,
     remedy:
       missing.needed > missing.names.length
@@ -72,7 +78,9 @@ export function repairBlocked(nodeId: string, missing: MissingNodes): Condition 
 
 export function nodeRepairing(nodeId: string): Condition {
   return {
-    ...{ id: 'NODE_REPAIRING', severity: 'warning', nodeId },
+    id: 'NODE_REPAIRING',
+    severity: 'warning',
+    nodeId,
     message: `${nodeId} is copying data from the other nodes and is not a voting member yet.`,
     remedy: 'Keep that node and the other nodes running.',
   };
@@ -80,7 +88,9 @@ export function nodeRepairing(nodeId: string): Condition {
 
 export function nodeRepaired(nodeId: string, time: number): Condition {
   return {
-    ...{ id: 'NODE_REPAIRED', severity: 'warning', nodeId },
+    id: 'NODE_REPAIRED',
+    severity: 'warning',
+    nodeId,
     message: `${nodeId} had damaged or outdated data, and repaired itself at ${new Date(time).toISOString()}.`,
     remedy:
       'See its log for the cause. Check its disk, unless you restored its data folder yourself. This warning clears after a day.',
@@ -89,7 +99,9 @@ export function nodeRepaired(nodeId: string, time: number): Condition {
 
 export function nodeRolledBack(nodeId: string, witness: string, hadRecord: boolean): Condition {
   return {
-    ...{ id: 'NODE_ROLLED_BACK', severity: 'warning', nodeId },
+    id: 'NODE_ROLLED_BACK',
+    severity: 'warning',
+    nodeId,
     message: hadRecord
       ? `${nodeId} rejoined the cluster with an old copy of its data folder. ${witness} detected this only after the node had rejoined.`
       : `${nodeId} rejoined the cluster with a missing or damaged ${witnessFileName}, so the other nodes cannot tell whether its data folder is an old copy.`,
@@ -102,7 +114,9 @@ export function nodeRolledBack(nodeId: string, witness: string, hadRecord: boole
 
 export function dataConflict(nodeId: string): Condition {
   return {
-    ...{ id: 'DATA_CONFLICT', severity: 'critical', nodeId },
+    id: 'DATA_CONFLICT',
+    severity: 'critical',
+    nodeId,
     message:
       `The cluster lost acknowledged writes because it relied on a node with outdated data while ${nodeId} was offline. ` +
       `${nodeId} has kept a copy of those writes.`,
@@ -112,7 +126,9 @@ export function dataConflict(nodeId: string): Condition {
 
 export function dataDisputed(nodeId: string, others: readonly string[]): Condition {
   return {
-    ...{ id: 'DATA_DISPUTED', severity: 'critical', nodeId },
+    id: 'DATA_DISPUTED',
+    severity: 'critical',
+    nodeId,
     message: `The data on ${nodeId} differs from the data on ${others.join(', ')}, and there is no majority to decide which is correct.`,
     remedy: `Start all nodes, then restart ${[nodeId, ...others].join(', ')} one at a time. A node that disagrees with the majority will repair itself.`,
   };

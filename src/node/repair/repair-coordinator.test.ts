@@ -9,7 +9,12 @@ import { RepairCoordinator } from './repair-coordinator.js';
 
 const names = ['a', 'b', 'c', 'd', 'e'];
 const voter = (name: string): ClusterMember => ({
-  ...{ id: `${name}1`, name, address: name, learner: false, started: true, tls: false },
+  id: `${name}1`,
+  name,
+  address: name,
+  learner: false,
+  started: true,
+  tls: false,
 });
 
 /** A cluster in memory, in which a node's address is its name. Each step is taken by another voter. */

@@ -43,7 +43,9 @@ export class RepairCoordinator {
 
   constructor(private readonly dependencies: RepairCoordinatorDependencies) {
     this.job = new Job({
-      ...{ name: 'node_repairs', observer: dependencies.jobObserver, interval },
+      name: 'node_repairs',
+      observer: dependencies.jobObserver,
+      interval,
       rest: dependencies.jobObserver?.rest,
       run: async () =>
         this.run().catch(async (error: unknown) => {

@@ -31,8 +31,13 @@ it.each([
   const own = { memberId: 'a', starts: 1, startId: 'first', index: 5 };
   if (hasRecord) await writeWitnessRecord(nodeFolder, { own, spans: [], seen: {} });
   const witnesses = new Witnesses({
-    ...{ nodeFolder, condemn: vi.fn(), logger: pino({ level: 'silent' }), jobObserver: undefined },
-    ...{ calls: {} as NodeClient, addresses: () => [], contacts: () => undefined },
+    nodeFolder,
+    condemn: vi.fn(),
+    logger: pino({ level: 'silent' }),
+    jobObserver: undefined,
+    calls: {} as NodeClient,
+    addresses: () => [],
+    contacts: () => undefined,
     memberRuns: () => Promise.resolve(true),
     member: () => ({ memberId: 'a', hasLeader: true, appliedIndex: 5, term: 1 }) as MemberStatus,
   });

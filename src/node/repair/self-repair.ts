@@ -72,7 +72,9 @@ export class SelfRepair implements DataGuard {
 
   constructor(private readonly dependencies: SelfRepairDependencies) {
     this.job = new Job({
-      ...{ name: 'self_repair', observer: dependencies.jobObserver, interval: 1_000 },
+      name: 'self_repair',
+      observer: dependencies.jobObserver,
+      interval: 1_000,
       rest: dependencies.jobObserver?.rest,
       run: async () => this.run(),
       onError: (err, failures) =>
@@ -209,7 +211,11 @@ export class SelfRepair implements DataGuard {
     if (damage && Object.keys(peers).length === 1) throw beyondRepair(nodeId, folder.path, damage);
     onChange();
     const { learnerId, plan } = await awaitRepair({
-      ...{ engine, configured, logger, signal, wasAccepted: accepted || !damage },
+      engine,
+      configured,
+      logger,
+      signal,
+      wasAccepted: accepted || !damage,
       learnerId: damage ? undefined : memberId,
       describe: () => this.describe(),
       onRound: async ({ missing, waiting, notice }) => {
@@ -229,7 +235,10 @@ export class SelfRepair implements DataGuard {
     await folder.forgetMember();
     const blamesDisk = damage !== undefined && damage.kind !== 'requested' && damage.kind !== 'conflict';
     await this.note({
-      ...{ damage: undefined, accepted: undefined, rejoining: true, memberId: learnerId },
+      damage: undefined,
+      accepted: undefined,
+      rejoining: true,
+      memberId: learnerId,
       repairs: [...recent(repairs), ...(blamesDisk ? [Date.now()] : [])],
     });
     this.hasConflicts = await files.hasConflicts(folder.path);

@@ -22,7 +22,10 @@ function starting(nodeId: string, ...rounds: Nodes[]) {
   };
   const memberRuns = async (id: string) => Promise.resolve(id !== 'e');
   const order = new StartOrder({
-    ...{ nodeId, voters: ['a', 'b', 'c', 'd', 'e'], log: { term, index }, logger },
+    nodeId,
+    voters: ['a', 'b', 'c', 'd', 'e'],
+    log: { term, index },
+    logger,
     memberRuns,
     ask: async (ids) => Promise.resolve(hear((id) => ids.includes(id))),
   });

@@ -11,10 +11,16 @@ import {
 
 const progress = { memberId: 'a1', starts: 4, startId: 'now', index: 50 };
 const testimony = (spans: TermSpan[], standing: number = standings.starting): Testimony => ({
-  ...{ progress, startIndex: 50, standing, spans },
+  progress,
+  startIndex: 50,
+  standing,
+  spans,
 });
 const span = (term: number, first: number, last: number, crc = 7): TermSpan => ({
-  ...{ term, first, last, sample: { index: first + 1, crc } },
+  term,
+  first,
+  last,
+  sample: { index: first + 1, crc },
 });
 
 it.each([

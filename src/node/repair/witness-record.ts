@@ -15,8 +15,12 @@ const contactsSchema = z.object({
   clusterId: z.string(),
   members: z.array(
     z.object({
-      ...{ id: z.string(), name: z.string(), address: z.string() },
-      ...{ learner: z.boolean(), started: z.boolean(), tls: z.boolean() },
+      id: z.string(),
+      name: z.string(),
+      address: z.string(),
+      learner: z.boolean(),
+      started: z.boolean(),
+      tls: z.boolean(),
     }),
   ),
   records: z.record(z.string(), nodeRecordSchema),
@@ -61,7 +65,9 @@ export async function writeWitnessRecord(nodeFolder: string, record: WitnessReco
 export function clusterOf({ clusterId, members, records, secrets, retired = [] }: Contacts): StoredCluster {
   const [current, next, previous] = secrets;
   return {
-    ...{ clusterId, members, records: new Map(Object.entries(records)) },
+    clusterId,
+    members,
+    records: new Map(Object.entries(records)),
     secrets: current && { current, next, previous, retired, holders: [], revision: 0n, requestRevision: 0n },
   };
 }

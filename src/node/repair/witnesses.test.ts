@@ -17,8 +17,13 @@ it.each([
   const condemn = vi.fn(() => Promise.resolve());
   const member = { memberId: 'a', hasLeader: true, appliedIndex: 5, term: 1 } as MemberStatus;
   const witnesses = new Witnesses({
-    ...{ nodeFolder: await temporaryFolder(), condemn, logger: pino({ level: 'silent' }) },
-    ...{ calls: {} as NodeClient, addresses: () => [], contacts: () => undefined, jobObserver: undefined },
+    nodeFolder: await temporaryFolder(),
+    condemn,
+    logger: pino({ level: 'silent' }),
+    calls: {} as NodeClient,
+    addresses: () => [],
+    contacts: () => undefined,
+    jobObserver: undefined,
     memberRuns: () => Promise.resolve(true),
     member: () => member,
   });
@@ -57,8 +62,13 @@ it('a starting node reaches an old copy with a retired secret, but neither trust
   };
   const condemn = vi.fn(() => Promise.resolve());
   const witnesses = new Witnesses({
-    ...{ nodeFolder, condemn, logger: pino({ level: 'silent' }), calls: { ask } },
-    ...{ contacts: () => undefined, member: () => undefined, jobObserver: undefined },
+    nodeFolder,
+    condemn,
+    logger: pino({ level: 'silent' }),
+    calls: { ask },
+    contacts: () => undefined,
+    member: () => undefined,
+    jobObserver: undefined,
     addresses: () => [{ nodeId: 'b', secret: 'new', pskSecret: 'new key', processToken: 't' } as NodeAddress],
     memberRuns: () => Promise.resolve(true),
   });
@@ -75,7 +85,12 @@ it('a starting node reaches an old copy with a retired secret, but neither trust
 it('a starting node says where its log ends, and waits for a node that is still checking its files', async () => {
   const nodeFolder = await temporaryFolder();
   const members = ['a', 'b', 'c'].map((name) => ({
-    ...{ id: name, name, address: '', learner: false, started: true, tls: true },
+    id: name,
+    name,
+    address: '',
+    learner: false,
+    started: true,
+    tls: true,
   }));
   const contacts = { clusterId: 'c', members, records: {}, secrets: [] };
   await writeWitnessRecord(nodeFolder, { spans: [], seen: {}, contacts });
@@ -85,8 +100,13 @@ it('a starting node says where its log ends, and waits for a node that is still 
     return Promise.resolve(encodeBinary(WitnessResponseSchema, { preparing: told.length <= 4 }));
   };
   const witnesses = new Witnesses({
-    ...{ nodeFolder, condemn: vi.fn(), logger: pino({ level: 'silent' }), calls: { ask } },
-    ...{ contacts: () => undefined, member: () => undefined, jobObserver: undefined },
+    nodeFolder,
+    condemn: vi.fn(),
+    logger: pino({ level: 'silent' }),
+    calls: { ask },
+    contacts: () => undefined,
+    member: () => undefined,
+    jobObserver: undefined,
     addresses: () => ['b', 'c'].map((nodeId) => ({ nodeId, sender: 'a' }) as NodeAddress),
     memberRuns: () => Promise.resolve(false),
   });
@@ -107,8 +127,12 @@ it('leaves an exchange to a node with a lower id, for as long as that one asks',
     return Promise.resolve(Buffer.alloc(0));
   };
   const witnesses = new Witnesses({
-    ...{ nodeFolder: await temporaryFolder(), condemn: vi.fn(), logger: pino({ level: 'silent' }) },
-    ...{ calls: { ask }, contacts: () => undefined, jobObserver: undefined },
+    nodeFolder: await temporaryFolder(),
+    condemn: vi.fn(),
+    logger: pino({ level: 'silent' }),
+    calls: { ask },
+    contacts: () => undefined,
+    jobObserver: undefined,
     addresses: () => ['a', 'c'].map((nodeId) => ({ nodeId, sender: 'b' }) as NodeAddress),
     memberRuns: () => Promise.resolve(true),
     member: () => ({ memberId: 'b', hasLeader: true, appliedIndex: 0, term: 1 }) as MemberStatus,

@@ -189,11 +189,17 @@ async function* orNotFound(bytes: AsyncIterable<Uint8Array>): AsyncGenerator<Uin
 
 function decodeShare(request: ShareLiveRequest): LiveShare {
   const typing = request.typing.map(({ conversationId, accountId, username, threadSeq }) => ({
-    ...{ conversationId, accountId, username },
+    conversationId,
+    accountId,
+    username,
     ...(threadSeq > 0n && { threadSeq: Number(threadSeq) }),
   }));
   const signals = request.calls.map(({ conversationId, accountId, username, toAccountId, content }) => ({
-    ...{ conversationId, accountId, username, toAccountId, content },
+    conversationId,
+    accountId,
+    username,
+    toAccountId,
+    content,
   }));
   return { present: request.present, typing, signals };
 }

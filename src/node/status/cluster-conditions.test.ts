@@ -15,7 +15,11 @@ const withoutEtcd: Member = { status: { id: '', health: NodeHealth.NO_QUORUM } }
 function derive(members: readonly Member[], view: Partial<ClusterView> = {}) {
   const defaults = { learner: false, site: '', status: undefined, isSilent: false, diverged: false };
   return clusterConditions({
-    ...{ nodeId: 'a', underRepair: [], isRepairBlocked: false, hasJoined: true, ...view },
+    nodeId: 'a',
+    underRepair: [],
+    isRepairBlocked: false,
+    hasJoined: true,
+    ...view,
     members: members.map((member, i) => ({ ...defaults, id: 'abcde'.charAt(i), ...member })),
   });
 }

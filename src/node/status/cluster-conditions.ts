@@ -43,7 +43,9 @@ function withOwnRole(member: MemberView): MemberView {
 /** `cause`: a clause. Undefined if the node does not respond at all. */
 export function nodeDown(nodeId: string, cause?: string): Condition {
   return {
-    ...{ id: 'NODE_DOWN', severity: 'warning', nodeId },
+    id: 'NODE_DOWN',
+    severity: 'warning',
+    nodeId,
     message:
       cause === undefined
         ? `${nodeId} is down or cut off from the network.`
@@ -99,7 +101,10 @@ function availability({
   const missing = silent.length > 0 ? ` It gets no response from ${namesOf(silent)}.` : '';
   return [
     {
-      ...{ id: 'NO_MAJORITY', severity: 'critical', nodeId, isExpected: !hasJoined },
+      id: 'NO_MAJORITY',
+      severity: 'critical',
+      nodeId,
+      isExpected: !hasJoined,
       message: `${nodeId} cannot reach a majority of the nodes, so it is not serving requests.${missing}`,
       remedy:
         'Start the other nodes, and check the network between them. If most of them are gone for good, see docs/admin/failures.md.',
@@ -124,7 +129,10 @@ function faultTolerance({ nodeId, members, underRepair }: ClusterView): Conditio
     return [
       {
         // In a rolling restart, some node is always missing, but none for long.
-        ...{ id: 'NO_FAULT_TOLERANCE', severity: 'critical', nodeId: '', variant: names },
+        id: 'NO_FAULT_TOLERANCE',
+        severity: 'critical',
+        nodeId: '',
+        variant: names,
         ...(partialView(nodeId, members) ?? {
           message: hasTooFew
             ? `No fault tolerance: ${names} ${absent.length > 1 ? 'seem' : 'seems'} to be unavailable, and too few nodes are in service for a majority.`
@@ -136,7 +144,9 @@ function faultTolerance({ nodeId, members, underRepair }: ClusterView): Conditio
   if (members.length !== 2 || voters.length !== 2) return [];
   return [
     {
-      ...{ id: 'TWO_NODES', severity: 'warning', nodeId: '' },
+      id: 'TWO_NODES',
+      severity: 'warning',
+      nodeId: '',
       message: 'The cluster has only two nodes, so it stops if either one fails.',
       remedy: 'Add a third node (docs/admin/cluster.md).',
     },
@@ -171,7 +181,9 @@ function sites({ members }: ClusterView): Condition[] {
   if (all.length < 2 || critical.length === 0) return [];
   return [
     {
-      ...{ id: 'SITE_CRITICAL', severity: 'warning', nodeId: '' },
+      id: 'SITE_CRITICAL',
+      severity: 'warning',
+      nodeId: '',
       message: `Losing the site ${critical.join(' or ')} would stop the cluster.`,
       remedy: 'Start any stopped nodes, or spread the nodes over more sites (docs/admin/cluster.md#sites).',
     },
@@ -188,7 +200,9 @@ function links({ members }: ClusterView): Condition[] {
     const { address = '', reason = '' } = link;
     return [
       {
-        ...{ id: 'PEER_LINK_BROKEN', severity: 'critical', nodeId: id },
+        id: 'PEER_LINK_BROKEN',
+        severity: 'critical',
+        nodeId: id,
         message: `${id} responds on its Raft port, but not at ${address}, so ${namesOf(sources)} cannot exchange files or old messages with it.`,
         remedy: `Check that Holdfast is responding on ${id}, and that firewalls allow this port. The last error was: ${reason}.`,
       },
@@ -200,14 +214,18 @@ function data({ members }: ClusterView): Condition[] {
   const conditions = members
     .filter(({ diverged }) => diverged)
     .map(({ id }): Condition => ({
-      ...{ id: 'DATA_DIFFERS', severity: 'critical', nodeId: id },
+      id: 'DATA_DIFFERS',
+      severity: 'critical',
+      nodeId: id,
       message: `${id} has stopped because its data differs from the data on the other nodes.`,
       remedy:
         'Check that machine for faults, then start the node so that it can repair itself (docs/admin/failures.md).',
     }));
   if (members.some(({ status }) => status?.diverged))
     conditions.push({
-      ...{ id: 'DATA_DIFFERS', severity: 'critical', nodeId: '' },
+      id: 'DATA_DIFFERS',
+      severity: 'critical',
+      nodeId: '',
       message: 'etcd found that the nodes hold different data, so all writes are blocked.',
       remedy: 'Replace the node whose data differs, then clear the alarm (docs/admin/failures.md).',
     });
@@ -216,12 +234,18 @@ function data({ members }: ClusterView): Condition[] {
   const isFull = members.some(({ status }) => status?.space === SpaceLevel.FULL);
   if (isFull)
     conditions.push({
-      ...{ id: 'DATABASE_FULL', severity: 'critical', nodeId: '', remedy },
+      id: 'DATABASE_FULL',
+      severity: 'critical',
+      nodeId: '',
+      remedy,
       message: 'The database is full, so chat messages and new accounts are rejected.',
     });
   if (isFull || members.some(({ status }) => status?.space === SpaceLevel.LOW))
     conditions.push({
-      ...{ id: 'DATABASE_LOW', severity: 'warning', nodeId: '', remedy },
+      id: 'DATABASE_LOW',
+      severity: 'warning',
+      nodeId: '',
+      remedy,
       message: 'The database has used over 70% of its quota.',
     });
   return conditions;
@@ -232,7 +256,9 @@ function versions({ members }: ClusterView): Condition[] {
   if (all.size < 2) return [];
   return [
     {
-      ...{ id: 'VERSIONS_DIFFER', severity: 'warning', nodeId: '' },
+      id: 'VERSIONS_DIFFER',
+      severity: 'warning',
+      nodeId: '',
       message: `The nodes run different versions of Holdfast: ${[...all].sort().join(' and ')}.`,
       remedy: 'Finish the upgrade (docs/admin/upgrade.md).',
     },

@@ -39,7 +39,9 @@ export class OwnCopy {
   constructor(private readonly dependencies: OwnCopyDependencies) {
     this.dataFolder = join(dependencies.nodeFolder, etcdFolder);
     this.job = new Job({
-      ...{ name: 'own_copy', firstDelay, interval },
+      name: 'own_copy',
+      firstDelay,
+      interval,
       // It ends with the start, so an alert must not miss its runs.
       observer: undefined,
       run: async () => this.read(),

@@ -12,7 +12,9 @@ export class EmptyWorkspace {
     if (!this.hasSeenToken || gate?.state !== 'empty' || !gate.mayLackData) return [];
     return [
       {
-        ...{ id: 'WORKSPACE_EMPTY', severity: 'critical', nodeId: '' },
+        id: 'WORKSPACE_EMPTY',
+        severity: 'critical',
+        nodeId: '',
         message:
           'The workspace has no accounts, but requests arrive with tokens. They are rejected, and alerts page no one.',
         remedy:

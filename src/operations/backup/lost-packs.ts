@@ -134,8 +134,12 @@ async function placeholders(
         : {
             ...plainMessage,
             ...(isGroupId(id) ? { sender: 1, ordinal: 0 } : directSender(seq, previous, next)),
-            ...{ clientMessageId: `lost-message-${seq}`, text: lostText, appended: null },
-            ...{ mentions: [], event: '', subjects: [] },
+            clientMessageId: `lost-message-${seq}`,
+            text: lostText,
+            appended: null,
+            mentions: [],
+            event: '',
+            subjects: [],
             createTime: (previous ?? next?.record)?.createTime ?? 0,
             ...traces.get(seq),
           };

@@ -195,13 +195,17 @@ export class DirectAlerts {
     const conditions: Condition[] = [];
     if (this.file.isOutdated)
       conditions.push({
-        ...{ id: 'CONTACTS_NOT_SAVED', severity: 'warning', nodeId },
+        id: 'CONTACTS_NOT_SAVED',
+        severity: 'warning',
+        nodeId,
         message: `${server} cannot save the admins' contacts in its data folder. After a restart, its outage alerts may not reach them.`,
         remedy: 'Check that the disk has free space and can be written.',
       });
     if (webhookProblem !== undefined)
       conditions.push({
-        ...{ id: 'ALERT_WEBHOOK_FAILING', severity: 'warning', nodeId },
+        id: 'ALERT_WEBHOOK_FAILING',
+        severity: 'warning',
+        nodeId,
         message: `${server} could not send an outage alert to the webhook: ${webhookProblem}.`,
         remedy:
           'Check "alert_webhook" in the configuration. Restart the server to apply a change and to clear this warning.',

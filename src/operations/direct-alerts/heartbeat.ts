@@ -62,7 +62,9 @@ export class Heartbeat {
     const { nodeId } = this.options;
     return [
       {
-        ...{ id: 'HEARTBEAT_FAILING', severity: 'warning', nodeId: nodeId ?? 'standalone' },
+        id: 'HEARTBEAT_FAILING',
+        severity: 'warning',
+        nodeId: nodeId ?? 'standalone',
         message: `${nodeId ?? 'The server'} cannot send the heartbeat: ${this.problem}.`,
         remedy:
           'Check "heartbeat_url" in the configuration, and that this machine can reach the monitoring service.',

@@ -46,8 +46,14 @@ export function withProblems(last: Outage | undefined, problems: readonly string
   if (!last || last.isOver) {
     const relapses = last && elapsed(last.alert.time, now) < relapseWindow ? last.relapses + 1 : 0;
     return {
-      ...{ version: 1, since: now, problems: [...problems], reminders: 0, relapses, isOver: false },
-      ...{ notified: last?.notified ?? [], alert: nextAlert(last, now) },
+      version: 1,
+      since: now,
+      problems: [...problems],
+      reminders: 0,
+      relapses,
+      isOver: false,
+      notified: last?.notified ?? [],
+      alert: nextAlert(last, now),
     };
   }
   const added = problems.filter((one) => !last.problems.includes(one));

@@ -176,8 +176,11 @@ async function sendPush(
   const { tag, seq, title, paragraphs, isOver } = alert;
   // A worker shows `sender` above `text` for a kind of notice that it doesn't know.
   const payload: PushPayload = {
-    ...{ id: tag, seq, notice: { kind: 'outage', count: 1 } },
-    ...{ sender: title, text: paragraphs.join(' ').slice(0, maxPushText) },
+    id: tag,
+    seq,
+    notice: { kind: 'outage', count: 1 },
+    sender: title,
+    text: paragraphs.join(' ').slice(0, maxPushText),
     ...(!isOver && { rings: true }),
   };
   const message = {

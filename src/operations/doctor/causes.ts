@@ -25,7 +25,9 @@ const urlDown = ['URL_UNREACHABLE', 'URL_NOT_READY'];
 /** The first rule that applies counts. No chain of rules may lead back to its start. */
 const rules: readonly Rule[] = [
   {
-    ...{ causes: wrongMachine, scope: 'own', marks: [...cutOff, ...blockedPort, 'SERVER_STOPPED'] },
+    causes: wrongMachine,
+    scope: 'own',
+    marks: [...cutOff, ...blockedPort, 'SERVER_STOPPED'],
     drops: ['RAFT_REFUSED', 'PORT_TAKEN', 'NODE_CERTIFICATE', 'ETCD_DOWN', 'NODE_CUT_OFF'],
   },
   {
@@ -39,7 +41,8 @@ const rules: readonly Rule[] = [
     marks: [...cutOff, 'RAFT_REFUSED', 'PORT_INBOUND', 'ETCD_DOWN'],
   },
   {
-    ...{ causes: ['DISK_FULL', 'DISK_FAILING'], scope: 'same' },
+    causes: ['DISK_FULL', 'DISK_FAILING'],
+    scope: 'same',
     marks: ['ETCD_DOWN', 'STORE_UNAVAILABLE', 'DISK_UNWRITABLE', 'BACKUP_SKIPPED'],
     drops: ['DISK_LOW'],
   },
@@ -57,7 +60,8 @@ const rules: readonly Rule[] = [
   { causes: ['RAFT_REFUSED'], scope: 'same', marks: ['NODE_UNREACHABLE'] },
   { causes: ['NODE_UNREACHABLE'], scope: 'same', marks: ['PORTS_CLOSED'] },
   {
-    ...{ causes: ['NODE_UNREACHABLE', ...noEtcd, ...blockedPort], scope: 'any' },
+    causes: ['NODE_UNREACHABLE', ...noEtcd, ...blockedPort],
+    scope: 'any',
     marks: ['NO_MAJORITY', ...urlDown],
   },
   {
@@ -67,12 +71,15 @@ const rules: readonly Rule[] = [
   },
   { causes: ['PORT_TAKEN'], scope: 'own', marks: [...urlDown, 'URL_OTHER_SERVICE'] },
   {
-    ...{ causes: [...noEtcd, ...notServing], scope: 'own', marks: urlDown },
+    causes: [...noEtcd, ...notServing],
+    scope: 'own',
+    marks: urlDown,
     drops: ['ACME_NOT_ISSUED', 'ACME_NOT_RENEWED', 'ACME_PORT_CLOSED'],
   },
   { causes: ['DELEGATION_MISSING'], scope: 'any', marks: ['URL_UNRESOLVED', 'ACME_NOT_ISSUED'] },
   {
-    ...{ causes: ['NAME_SERVER_FAILING', 'NODE_UNREACHABLE', ...noEtcd, ...notServing], scope: 'same' },
+    causes: ['NAME_SERVER_FAILING', 'NODE_UNREACHABLE', ...noEtcd, ...notServing],
+    scope: 'same',
     marks: ['NAME_SERVER_UNREACHABLE', 'NAME_SERVER_NOT_READY', 'NAME_SERVER_WRONG'],
   },
   { causes: ['PUSH_UNREACHABLE', 'PUSH_FORBIDDEN'], scope: 'same', drops: ['PUSH_FAILING'] },

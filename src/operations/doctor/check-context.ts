@@ -53,7 +53,11 @@ export async function openContext(
   const others = members.filter(({ id }) => id !== cluster?.nodeId);
   const names = await AddressBook.read(folder);
   return {
-    ...{ config, folder, record, others, path },
+    config,
+    folder,
+    record,
+    others,
+    path,
     self: members.find(({ id }) => id === cluster?.nodeId),
     status: readLocalStatus(folder, timeout),
     acme: config.acme && readAcmeStatus(folder, timeout),

@@ -32,14 +32,18 @@ export class DeliveryHealth {
     const conditions: Condition[] = [];
     if (this.mail.failing.length > 0)
       conditions.push({
-        ...{ id: 'MAIL_FAILING', severity: 'warning', nodeId },
+        id: 'MAIL_FAILING',
+        severity: 'warning',
+        nodeId,
         message: `The mail server is not accepting email from ${nodeName(nodeId)}.`,
         remedy:
           'To see why, run "holdfast admin test-mail ADDRESS" on that machine, or send a test email under Admin → Email. This clears with the next email that is sent.',
       });
     if (this.push.failing.length > 0)
       conditions.push({
-        ...{ id: 'PUSH_FAILING', severity: 'warning', nodeId },
+        id: 'PUSH_FAILING',
+        severity: 'warning',
+        nodeId,
         message: `A push service is not accepting notifications from ${nodeName(nodeId)}, so some devices get none.`,
         remedy: 'Run "holdfast doctor" on that machine, and check its log and outgoing connections.',
       });

@@ -42,7 +42,10 @@ export class HealthSampler {
     const file = new AnnouncedFile(folder, cluster.conditions, logger);
     this.jobs = [
       new Job({
-        ...{ name: 'health_samples', observer: jobs, interval, firstDelay: 0 },
+        name: 'health_samples',
+        observer: jobs,
+        interval,
+        firstDelay: 0,
         run: async () => this.sample(),
         onError: (err, failures) => {
           if (failures === 1) logger.error({ err }, 'a health check failed');

@@ -5,7 +5,9 @@ export function importConditions(isUnfinished: boolean): Condition[] {
   if (!isUnfinished) return [];
   return [
     {
-      ...{ id: 'IMPORT_FAILED', severity: 'warning', nodeId: '' },
+      id: 'IMPORT_FAILED',
+      severity: 'warning',
+      nodeId: '',
       message: 'An import has failed or was interrupted, so some people or messages may be missing.',
       remedy: 'Ask an owner to resume or cancel it under Admin → Import.',
     },

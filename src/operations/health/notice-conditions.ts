@@ -6,7 +6,9 @@ export function noticeConditions(kinds: ReadonlySet<string>): Condition[] {
   const conditions: Condition[] = [];
   if ([...kinds].some((kind) => isNoticeKind(kind) && noticeKinds[kind].urgent))
     conditions.push({
-      ...{ id: 'PAGE_UNNOTICED', severity: 'critical', nodeId: '' },
+      id: 'PAGE_UNNOTICED',
+      severity: 'critical',
+      nodeId: '',
       message:
         'A page has gone unanswered. Holdfast tried to warn the owners, but could not reach any of them by push or email.',
       remedy:
@@ -15,7 +17,9 @@ export function noticeConditions(kinds: ReadonlySet<string>): Condition[] {
     });
   if (kinds.has('step-emptied'))
     conditions.push({
-      ...{ id: 'STEP_UNOWNED', severity: 'warning', nodeId: '' },
+      id: 'STEP_UNOWNED',
+      severity: 'warning',
+      nodeId: '',
       message: 'An escalation step has no one to notify, and no channel or workspace owner could be warned.',
       remedy: 'Check the log to see which channel is affected, and give that channel an owner.',
     });

@@ -9,31 +9,36 @@ type Kind = Pick<Condition, 'id' | 'severity' | 'remedy'> & { readonly message: 
 /** All are warnings: a critical condition would page the admins through the provider that is failing. */
 const kinds: Readonly<Record<Exclude<ProviderState, 'ready'> | 'low', Kind>> = {
   rejected: {
-    ...{ id: 'PAGING_REJECTED', severity: 'warning' },
+    id: 'PAGING_REJECTED',
+    severity: 'warning',
     message: (list) =>
       `Pages by ${list} are failing, because the provider rejects the credentials or the account.`,
     remedy: `Run "holdfast admin paging" to see the error, then fix the provider's settings or the account (docs/admin/paging.md). ${retest}`,
   },
   failing: {
-    ...{ id: 'PAGING_FAILING', severity: 'warning' },
+    id: 'PAGING_FAILING',
+    severity: 'warning',
     message: (list) => `Pages by ${list} keep failing.`,
     remedy: `Run "holdfast admin paging" to see the error, and check the provider's status page. ${retest}`,
   },
   notConfigured: {
-    ...{ id: 'PAGING_NOT_CONFIGURED', severity: 'warning' },
+    id: 'PAGING_NOT_CONFIGURED',
+    severity: 'warning',
     message: (list) => `Some people expect pages by ${list}, but the provider is not configured.`,
     remedy:
       'Ask an owner to set up the provider under Admin → Paging (docs/admin/paging.md), or ask people to remove those contact methods. After a restore, the provider needs its token or password again.',
   },
   low: {
-    ...{ id: 'PAGING_BUDGET_LOW', severity: 'warning' },
+    id: 'PAGING_BUDGET_LOW',
+    severity: 'warning',
     message: (list) =>
       `The budget for ${list} is running out. Holdfast keeps the rest for new pages, and sends no repeats, notices or tests that way.`,
     remedy:
       'Find out what is paging so often. Then buy a larger quota from ntfy or Pushover, or raise the limit on texts or calls under Admin → Paging (docs/admin/paging.md#limits-and-quotas).',
   },
   limited: {
-    ...{ id: 'PAGING_LIMIT_REACHED', severity: 'warning' },
+    id: 'PAGING_LIMIT_REACHED',
+    severity: 'warning',
     message: (list) =>
       `The workspace has reached its daily limit for ${list}, so pages skip those contact methods.`,
     remedy: 'Find out what is paging so often. To raise the limit, run "holdfast admin paging --help".',

@@ -34,13 +34,19 @@ export function certificateConditions(nodeId: string, sources: CertificateSource
   const conditions = acmeConditions(nodeId, sources.acme?.status().certificates ?? [], now);
   if (expired !== '')
     conditions.push({
-      ...{ id: 'CERTIFICATE_EXPIRED', severity: 'critical', nodeId, message: expired },
+      id: 'CERTIFICATE_EXPIRED',
+      severity: 'critical',
+      nodeId,
+      message: expired,
       remedy:
         'Renew it now, because new connections fail (docs/admin/troubleshooting.md#a-certificate-has-expired).',
     });
   if (expiring !== '')
     conditions.push({
-      ...{ id: 'CERTIFICATE_EXPIRING', severity: 'warning', nodeId, message: expiring },
+      id: 'CERTIFICATE_EXPIRING',
+      severity: 'warning',
+      nodeId,
+      message: expiring,
       remedy: 'Run "holdfast doctor" on that machine to see how to renew it.',
     });
   return conditions;

@@ -14,7 +14,10 @@ export class LoopDelay {
 
   constructor(rest?: Rest) {
     this.job = new Job({
-      ...{ name: 'loop_delay', observer: undefined, interval, rest },
+      name: 'loop_delay',
+      observer: undefined,
+      interval,
+      rest,
       run: (lag) => {
         if (lag > busyLag) rest?.interrupt();
         for (const histogram of this.histograms) histogram.record(Math.max(1, Math.round(lag * 1e6)));

@@ -83,7 +83,9 @@ async function describeSurvivor({ cluster }: Config, survivor: Survivor): Promis
   const { nodeId, position, salvaged } = survivor;
   const members = salvaged ? await survivor.survey() : [];
   return {
-    ...{ nodeId, lastWriteTime: position.lastWriteTime, salvaged },
+    nodeId,
+    lastWriteTime: position.lastWriteTime,
+    salvaged,
     insteadOf: nodeId === cluster?.nodeId ? undefined : cluster?.nodeId,
     intactNodes: members.filter(({ state }) => state === 'same-cluster').map(({ name }) => name),
   };

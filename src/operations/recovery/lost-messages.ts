@@ -58,8 +58,14 @@ export async function* lostMessages(
         const { text, event, createTime, files, thread, sender } = message.record;
         if (text === null || event !== '' || !missing.has(await old.idOf(message))) continue;
         yield {
-          ...{ conversationId: id, conversation, seq: message.seq, threadSeq: thread },
-          ...{ sender: (await old.person(sender)).username, createTime, text, files },
+          conversationId: id,
+          conversation,
+          seq: message.seq,
+          threadSeq: thread,
+          sender: (await old.person(sender)).username,
+          createTime,
+          text,
+          files,
         };
       }
     }

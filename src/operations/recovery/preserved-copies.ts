@@ -92,7 +92,10 @@ export class PreservedCopies {
         for await (const message of lostMessages(preserved, { moment: now.moment, blobs })) {
           signal.throwIfAborted();
           const files = message.files.map(([id, fileName, , size]) => ({
-            ...{ id, name: fileName, size, path: join(cleanFileName(id), cleanFileName(fileName)) },
+            id,
+            name: fileName,
+            size,
+            path: join(cleanFileName(id), cleanFileName(fileName)),
             content: () => readFile(preserved, id, size),
           }));
           await onMessage({ ...message, files });

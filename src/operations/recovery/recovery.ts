@@ -167,12 +167,17 @@ export class Recovery {
     const { s3 } = config.files;
     const incarnation = await incarnationOf(source);
     const report: RecoveryReport = {
-      ...{ node_id: node.id, address: node.address, peer_port: node.peerPort },
-      ...{ source: source.nodeId, newest: (survivors.newer ?? source).nodeId },
+      node_id: node.id,
+      address: node.address,
+      peer_port: node.peerPort,
+      source: source.nodeId,
+      newest: (survivors.newer ?? source).nodeId,
       last_write_time: new Date(source.position.lastWriteTime).toISOString(),
       salvaged: source.salvaged ?? null,
       survivors: survivors.copies.map(({ nodeId, place, state, position, damage }) => ({
-        ...{ node_id: nodeId, place, state },
+        node_id: nodeId,
+        place,
+        state,
         revision: position?.revision ?? null,
         damage: damage ? { kind: damage.kind, detail: damage.detail } : null,
       })),

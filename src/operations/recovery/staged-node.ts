@@ -95,7 +95,11 @@ export class StagedNode {
     note('Copying the database …');
     await replaceFile(this.backup, async (file) =>
       writeBackup(data.moment, {
-        ...{ program: version, now: () => keptUntil, wait, contents: blobs, withoutFiles: true },
+        program: version,
+        now: () => keptUntil,
+        wait,
+        contents: blobs,
+        withoutFiles: true,
         write: async (text) => file.writeFile(text),
       }),
     );

@@ -38,8 +38,13 @@ async function setUp({ ready = true } = {}) {
         ...(local && { local }),
       },
       ...more,
-      ...{ store, nodeId, node: { alone: false, leads: nodeId === 'leader' }, pollInterval: 1 },
-      ...{ now: () => world.time, elapsed: () => world.elapsed, logger: pino({ level: 'silent' }) },
+      store,
+      nodeId,
+      node: { alone: false, leads: nodeId === 'leader' },
+      pollInterval: 1,
+      now: () => world.time,
+      elapsed: () => world.elapsed,
+      logger: pino({ level: 'silent' }),
       observer: { onStart: () => undefined, onRun: () => void (node.polls += 1) },
       take: async (signal) => {
         const snapshot = String(world.attempts.push(nodeId));

@@ -282,8 +282,14 @@ export class BackupJob {
     const { taken, error, skipped, onDataDisk } = this.unrecorded;
     const { nodeId, now } = this.options;
     const success = taken && {
-      ...{ snapshot: taken.snapshot, node: nodeId, destination: this.destination, failures: 0 },
-      ...{ time: Math.round(taken.time), endTime: Math.round(now()), failingSince: 0, problem: '' as const },
+      snapshot: taken.snapshot,
+      node: nodeId,
+      destination: this.destination,
+      failures: 0,
+      time: Math.round(taken.time),
+      endTime: Math.round(now()),
+      failingSince: 0,
+      problem: '' as const,
       ...(taken.unreadable === 0 && { verifiedTime: Math.round(taken.time) }),
     };
     const change = (record: ScheduleRecord): Partial<ScheduleRecord> => ({
@@ -310,8 +316,12 @@ export class BackupJob {
   ): Partial<ScheduleRecord> {
     const errorTime = Math.round(this.options.now());
     return {
-      ...{ failures: failures + 1, failingSince: failingSince || errorTime, problem: '' },
-      ...{ errorNode, errorTime, error: error.slice(0, maxErrorLength) },
+      failures: failures + 1,
+      failingSince: failingSince || errorTime,
+      problem: '',
+      errorNode,
+      errorTime,
+      error: error.slice(0, maxErrorLength),
     };
   }
 

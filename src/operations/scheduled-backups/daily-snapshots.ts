@@ -28,7 +28,9 @@ export function backupPlan(config: Config, startTime: Time): BackupConfig | unde
   if (config.backupOff) return undefined;
   return {
     target: { folder: snapshotsPath(config) },
-    ...{ recipients: [], interval: 24 * hour, timeOfDay: 3 * hour },
+    recipients: [],
+    interval: 24 * hour,
+    timeOfDay: 3 * hour,
     keep: { last: 1, daily: 3, weekly: 0, monthly: 0 },
     // Whoever only tries Holdfast out gets no second process, and no copy of the data.
     local: { firstTime: startTime + hour },

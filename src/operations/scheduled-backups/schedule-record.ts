@@ -49,7 +49,13 @@ const noSuccess = {
 
 export const emptyRecord: ScheduleRecord = {
   ...noSuccess,
-  ...{ holder: '', failures: 0, error: '', errorNode: '', errorTime: 0, failingSince: 0, problem: '' },
+  holder: '',
+  failures: 0,
+  error: '',
+  errorNode: '',
+  errorTime: 0,
+  failingSince: 0,
+  problem: '',
 };
 
 /** Among the rows that describe the store itself, so a restored service begins with a backup of its own. */

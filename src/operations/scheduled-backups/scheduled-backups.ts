@@ -49,7 +49,10 @@ export class ScheduledBackups implements BackupScheduler {
     const { config, node } = options;
     this.plan = config.backup;
     this.adviceJob = new Job({
-      ...{ name: 'backup_advice', observer: undefined, firstDelay: adviceDelay, interval: idleInterval },
+      name: 'backup_advice',
+      observer: undefined,
+      firstDelay: adviceDelay,
+      interval: idleInterval,
       run: async () => {
         this.advice = adviceConditions(await this.lastSuccessTime(), node.cluster.clock.now());
       },
@@ -96,7 +99,13 @@ export class ScheduledBackups implements BackupScheduler {
       return runBackup({ config: { ...config, backup: plan }, store, contents, clock, signal });
     };
     this.job = new BackupJob({
-      ...{ config: plan, store, node, logger, observer, now: clock.now, nodeId: this.nodeId },
+      config: plan,
+      store,
+      node,
+      logger,
+      observer,
+      now: clock.now,
+      nodeId: this.nodeId,
       elapsed: () => performance.now(),
       take: backUp,
       ...(plan.local && {
@@ -159,7 +168,10 @@ export class ScheduledBackups implements BackupScheduler {
     const { SnapshotExpiry } = await import('./snapshot-expiry.js');
     const { spareBytes } = await import('./snapshot-room.js');
     const expiry = new SnapshotExpiry({
-      ...{ config, clock, logger, nodeId: this.nodeId },
+      config,
+      clock,
+      logger,
+      nodeId: this.nodeId,
       // Until the first configured backup has succeeded, they are the only one.
       areWanted: () => !config.backupOff && !(config.backup && this.schedule?.lastSuccess),
       spareBytes: async () => spareBytes(config),

@@ -42,7 +42,10 @@ export class SnapshotExpiry {
     const { config, nodeId, logger } = options;
     this.target = new FolderTarget(snapshotsPath(config));
     this.job = new Job({
-      ...{ name: 'snapshot_expiry', observer: undefined, firstDelay: 0, interval: 60_000 },
+      name: 'snapshot_expiry',
+      observer: undefined,
+      firstDelay: 0,
+      interval: 60_000,
       run: async () => this.check(),
       onError: (err, failures) => {
         if (failures === 1) logger.warn({ err }, 'old daily snapshots could not be removed');

@@ -62,7 +62,9 @@ async function findNode(serverData: string): Promise<string | undefined> {
 function withoutPeers(draft: ConfigDraft, nodeId: string): ConfigDraft {
   const { site } = draft.settings;
   return draft.with({
-    ...{ distributed_mode: null, peers: null, raft_tls: null },
+    distributed_mode: null,
+    peers: null,
+    raft_tls: null,
     site: typeof site === 'object' ? ((site as Settings | null)?.[nodeId] ?? null) : undefined,
   });
 }

@@ -145,7 +145,9 @@ function encodeBody(body: EventBody) {
     case 'messageMarked': {
       const { conversationId, seq, pinned, reactions, reacted } = body;
       const value = {
-        ...{ conversationId, seq: BigInt(seq), pinned },
+        conversationId,
+        seq: BigInt(seq),
+        pinned,
         reactions: reactions.map(withCustomEmoji),
         reacted: reacted.map(withCustomEmoji),
         tallies: [...(body.tallies ?? [])],

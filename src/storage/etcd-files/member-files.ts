@@ -86,7 +86,9 @@ export async function readDatabase(
     }
     const members = await database.entries('members');
     return {
-      ...{ revision, isWhole, sizeBytes: database.sizeBytes },
+      revision,
+      isWhole,
+      sizeBytes: database.sizeBytes,
       appliedIndex: await readNumber(database, 'consistent_index'),
       term: await readNumber(database, 'term'),
       alarms: (await database.entries('alarm')).map(({ key }) => decode(AlarmMemberSchema, key)),

@@ -15,7 +15,9 @@ export function clipSpans(spans: readonly TermSpan[], index: number): TermSpan[]
   return spans
     .filter(({ first }) => first <= index)
     .map(({ term, first, last, sample }) => ({
-      ...{ term, first, last: Math.min(last, index) },
+      term,
+      first,
+      last: Math.min(last, index),
       ...(sample && sample.index <= index && { sample }),
     }));
 }
@@ -26,7 +28,9 @@ export function mergeSpans(older: readonly TermSpan[], newer: readonly TermSpan[
   for (const span of [...older, ...newer]) {
     const { term, first, last, sample = span.sample } = byTerm.get(span.term) ?? span;
     byTerm.set(term, {
-      ...{ term, first: Math.min(first, span.first), last: Math.max(last, span.last) },
+      term,
+      first: Math.min(first, span.first),
+      last: Math.max(last, span.last),
       ...(sample && { sample }),
     });
   }

@@ -33,7 +33,14 @@ export class ListKeys {
     const { navigation, panels, layout } = this.workspace;
     const { rows } = layout;
     const steps: Readonly<Record<string, number>> = {
-      ...{ up: -1, k: -1, down: 1, j: 1, pageup: 3 - rows, pagedown: rows - 3, home: -1e6, end: 1e6 },
+      up: -1,
+      k: -1,
+      down: 1,
+      j: 1,
+      pageup: 3 - rows,
+      pagedown: rows - 3,
+      home: -1e6,
+      end: 1e6,
     };
     const step = steps[name];
     if (step !== undefined) {

@@ -88,7 +88,8 @@ export class OpenConversation {
     });
     void this.draft.load();
     this.search = new ConversationSearch({
-      ...{ client: parts.client, redraw },
+      client: parts.client,
+      redraw,
       conversationId: () => this.timeline.conversationId,
       isHere: (message) =>
         thread ? (message.threadSeq ?? message.seq) === thread.threadSeq : isInConversation(message),

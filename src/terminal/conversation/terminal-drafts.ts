@@ -74,7 +74,9 @@ export class TerminalDrafts {
     const nothing = () => undefined;
     const name = ({ conversationId = '' }: Target) => ({ conversationId: `${conversationId}.${threadSeq}` });
     return {
-      ...{ edited: nothing, leave: nothing, otherOf: nothing },
+      edited: nothing,
+      leave: nothing,
+      otherOf: nothing,
       load: async (target) => folder.load(name(target)),
       save: async (target, text) => folder.save(name(target), text),
     };

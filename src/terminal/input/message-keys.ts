@@ -41,7 +41,9 @@ const messageKeys: readonly MessageKey[] = [
   { key: 'p', action: 'pin', hint: 'pin', help: 'pin or unpin' },
   { key: 'f', action: 'forward', hint: 'forward', help: 'forward' },
   {
-    ...{ key: '!', action: 'report', hint: 'report' },
+    key: '!',
+    action: 'report',
+    hint: 'report',
     help: 'report to admins and moderators',
   },
   { key: 's', action: 'save', hint: 'save', help: 'add to your saved messages' },

@@ -6,8 +6,16 @@ import { columnsOfRow } from '../render/row.js';
 import { conversationLines, lineFor, lineRow } from './conversation-lines.js';
 
 const group: Group = {
-  ...{ handle: '', topic: '', createTime: 0, memberCount: 3, join: 'invited', history: 'sinceJoining' },
-  ...{ posting: 'all', adding: 'all', role: 'member', mentionCount: 0 },
+  handle: '',
+  topic: '',
+  createTime: 0,
+  memberCount: 3,
+  join: 'invited',
+  history: 'sinceJoining',
+  posting: 'all',
+  adding: 'all',
+  role: 'member',
+  mentionCount: 0,
 };
 
 function message(sender: string): Message {

@@ -144,7 +144,9 @@ export class Panels {
     const openId = navigation.open?.timeline.conversationId;
     const panel = new MessageSearchPanel(navigation.panelOpener, {
       encryptedId: isEncrypted(openId) ? openId : undefined,
-      ...{ client, titles, people: model.people },
+      client,
+      titles,
+      people: model.people,
       goTo: (hit, query) => {
         const open = () => {
           navigation.openMessage(hit.message);
@@ -223,7 +225,8 @@ export class Panels {
     const logOut = () => this.account.logOut();
     this.navigation.showPanel(
       new SessionsPanel(this.navigation.panelOpener, {
-        ...{ client, logOut },
+        client,
+        logOut,
         newPassword: () => this.account.showPassword(),
       }),
     );

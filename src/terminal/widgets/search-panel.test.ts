@@ -21,7 +21,10 @@ it('stays with what an arrow key has chosen before the answer', async () => {
   const chosen: string[] = [];
   const host = { redraw: () => undefined, close: () => undefined, back: () => undefined };
   const panel = new SearchPanel<string>(host, {
-    ...{ title: '', hints: [], label: '', nothing: '' },
+    title: '',
+    hints: [],
+    label: '',
+    nothing: '',
     load: async ({ pattern }) => {
       const items = ['ann', 'bea', 'ben', 'bob'].filter((name) => wildcard(pattern, name));
       setImmediate(() => answered.push(pattern));
@@ -46,7 +49,10 @@ it('asks again once a server may answer', async () => {
   const host = { redraw: () => undefined, close: () => undefined, back: () => undefined };
   let isUp = false;
   const panel = new SearchPanel<string>(host, {
-    ...{ title: '', hints: [], label: '', nothing: '' },
+    title: '',
+    hints: [],
+    label: '',
+    nothing: '',
     load: async () => {
       if (!isUp) throw new ClientError(Code.Unavailable, 'UNREACHABLE', 'No server can be reached.');
       return Promise.resolve({ items: ['ben'], nextPageToken: '' });

@@ -95,7 +95,11 @@ export class Workspace {
     this.attention = new Attention(client.clock);
     const { accountId, username } = saved;
     this.alarm = new MessageAlerts({
-      ...{ model, accountId, username, ring: parts.ring, run: parts.run },
+      model,
+      accountId,
+      username,
+      ring: parts.ring,
+      run: parts.run,
       isWatched: (id, threadSeq) =>
         this.isWatched && this.shownId === id && this.navigation.open?.thread?.threadSeq === threadSeq,
       onProblem: (problem) => this.say(problem, 'bad'),
@@ -124,7 +128,9 @@ export class Workspace {
     });
     const files = new FilePanels(panelOpener, { session, stateFolder: logins.stateFolder, say });
     const actions = new MessageActions(panelOpener, {
-      ...{ session, files, say },
+      session,
+      files,
+      say,
       openThread: (thread) => this.navigation.openThread(thread),
       showMove: (open, message) => this.panels.threads.showMove(open, message),
     });

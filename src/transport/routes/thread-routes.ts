@@ -15,7 +15,10 @@ export const threadRoutes: readonly Route[] = [
       const { conversationId, pageSize, pageToken } = request;
       const { items, nextPageToken, thread, root } = await call.limits.page(caller.accountId, () =>
         call.chat.threads.listAnswers(caller, {
-          ...{ conversationId, threadSeq: decodeSeq(request.threadSeq), pageSize, pageToken },
+          conversationId,
+          threadSeq: decodeSeq(request.threadSeq),
+          pageSize,
+          pageToken,
           beforeSeq: decodeOptionalSeq(request.beforeSeq),
           afterSeq: decodeOptionalSeq(request.afterSeq),
           preview: request.preview,

@@ -5,8 +5,15 @@ export async function putLostUrgency(home: string, accountId: string, username: 
   const message =
     "Your message was sent, but not as urgent, because this server's version doesn't support urgent messages. Contact the recipients another way.";
   await new OutboxFolder(home, accountId).put({
-    ...{ key: 'lost', order: 1, clientMessageId: 'id', addTime: 1, knownSeq: 0, tried: true },
-    ...{ target: { username }, text: 'Fire', content: { type: 'urgent', mode: 'any' } },
+    key: 'lost',
+    order: 1,
+    clientMessageId: 'id',
+    addTime: 1,
+    knownSeq: 0,
+    tried: true,
+    target: { username },
+    text: 'Fire',
+    content: { type: 'urgent', mode: 'any' },
     refusal: { reason: 'URGENCY_LOST', message },
   });
 }

@@ -82,13 +82,11 @@ export async function portsAccepting(
   const client = new NodeClient({ own });
   const peer = await client
     .probe({
-      ...{
-        clusterId,
-        nodeId: node.id,
-        sender: caller.id,
-        address: `${host}:${node.ports.peer}`,
-        raftHost: host,
-      },
+      clusterId,
+      nodeId: node.id,
+      sender: caller.id,
+      address: `${host}:${node.ports.peer}`,
+      raftHost: host,
       secret: (await secretsOf(node)).current.secret,
       key: keyFingerprint(String(await read(node, 'node.pem'))),
     })

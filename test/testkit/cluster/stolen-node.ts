@@ -48,8 +48,13 @@ export class StolenNode {
     assert(cluster.secrets && session && piece && tokenHash);
     const { secret, commitSecret: pskSecret } = cluster.secrets.current;
     const target = {
-      ...{ clusterId: cluster.clusterId, nodeId: node.id, sender: node.id },
-      ...{ address: node.address, raftHost: '127.0.0.1', secret, pskSecret },
+      clusterId: cluster.clusterId,
+      nodeId: node.id,
+      sender: node.id,
+      address: node.address,
+      raftHost: '127.0.0.1',
+      secret,
+      pskSecret,
     };
     const chunk = tables.piece.decode(piece.value);
     return new StolenNode(node, { target, chunk, accountId, session: session.value }, tokenHash);

@@ -31,7 +31,15 @@ export async function backedUpServer() {
   const recipient = await identityToRecipient(identity);
   await writeFile(key, `${identity}\n`);
   return {
-    ...{ at, scratch, shell, ann, file, key, identity, recipient, config: server.configPath },
+    at,
+    scratch,
+    shell,
+    ann,
+    file,
+    key,
+    identity,
+    recipient,
+    config: server.configPath,
     /** Of a server with its data in `at(name)`. */
     newConfig: async (name: string, settings: object = {}): Promise<string> => {
       await writeFile(

@@ -104,8 +104,11 @@ export async function markersInIndex(dataFolder: string, markers: Markers): Prom
   try {
     const ids = index.known('');
     const conversations = index.parts(ids).map((part, i) => ({
-      ...{ id: ids[i] ?? '', last: part?.last ?? 0, changes: part?.changes ?? 0 },
-      ...{ lastTime: Date.now(), readable: [1] },
+      id: ids[i] ?? '',
+      last: part?.last ?? 0,
+      changes: part?.changes ?? 0,
+      lastTime: Date.now(),
+      readable: [1],
     }));
     const has = (term: string) =>
       index.find({ terms: [term], has: [], conversations, limit: 1, revision: 0 }, false).places.length > 0;

@@ -31,7 +31,12 @@ export function times<T>(length: number, make: (i: number) => T): T[] {
 
 function detailsOf({ posts, people }: History) {
   return posts.map(({ edited = false, pinned = false, root, reactions = 0, files = 0, text = '' }, i) => ({
-    ...{ i, edited, pinned, root, user: `u${i % people}`, text: `m${i}.${text}` },
+    i,
+    edited,
+    pinned,
+    root,
+    user: `u${i % people}`,
+    text: `m${i}.${text}`,
     reactions: times(Math.min(reactions, emoji.length * people), (n) => ({
       user: `u${n % people}`,
       emoji_name: emoji[Math.floor(n / people)],
@@ -69,7 +74,11 @@ function ofSlack(history: History, members: readonly string[]): Files {
 function ofMattermost(history: History, members: readonly string[]): Files {
   const all = detailsOf(history);
   const fields = ({ i, user, text, reactions, edited, pinned, files }: (typeof all)[number]) => ({
-    ...{ user, reactions, message: text, is_pinned: pinned, create_at: (epoch + i) * 1_000 },
+    user,
+    reactions,
+    message: text,
+    is_pinned: pinned,
+    create_at: (epoch + i) * 1_000,
     edit_at: edited ? (epoch + i + 5) * 1_000 : 0,
     attachments: files.map((path) => ({ path })),
   });

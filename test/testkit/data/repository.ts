@@ -106,7 +106,10 @@ export async function newSource({ generation = 0, keptUntil = 0, messages = 3 } 
   const clock = { time: 1_700_000_000_000 };
   const now = () => clock.time;
   const source = {
-    ...{ store, contents, clock, put },
+    store,
+    contents,
+    clock,
+    put,
     /** At most 500. */
     addMessages: (conversation: string, first: number, count: number) =>
       put(

@@ -17,7 +17,11 @@ export async function setUpEncryption(chat: Chat, caller: Caller): Promise<void>
   const newDevice = () => ({ deviceId: randomUUID(), keys: '{}', fallbackKey: '{}' });
   const { identityId: previousIdentityId } = await chat.encryptionKeys.own(caller);
   await chat.encryptionKeys.put(caller, {
-    ...{ identityId: randomUUID(), previousIdentityId, identity: '{}', secrets: '{}', keyProof },
+    identityId: randomUUID(),
+    previousIdentityId,
+    identity: '{}',
+    secrets: '{}',
+    keyProof,
     dehydrated: { device: newDevice(), data: '{}' },
   });
   await chat.encryptionKeys.putDevice(caller, { device: newDevice(), keyProof, requestsApproval: false });
@@ -57,7 +61,10 @@ export async function sendEncrypted(
 ): Promise<Message> {
   const { membersVersion } = await chat.rosters.get(sender, conversationId, 0);
   return chat.messages.send(sender, {
-    ...{ target: { conversationId }, text: '', clientMessageId: randomUUID(), knownSeq: undefined },
+    target: { conversationId },
+    text: '',
+    clientMessageId: randomUUID(),
+    knownSeq: undefined,
     encrypted: { ciphertext, mentions, membersVersion },
     ...rest,
   });

@@ -17,7 +17,9 @@ export function incidentCalls(chat: Chat) {
   return {
     declare: async (caller: Caller, request: Partial<DeclareRequest> = {}) => {
       const { incident, existing } = await chat.declarations.declare(caller, {
-        ...{ title: 'Checkout down', clientRequestId: randomUUID(), ...request },
+        title: 'Checkout down',
+        clientRequestId: randomUUID(),
+        ...request,
       });
       return { ...incident, id: incident.conversationId, existing };
     },

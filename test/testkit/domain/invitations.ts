@@ -28,16 +28,14 @@ export async function importPeople(
   addresses: Readonly<Record<string, string>>,
 ): Promise<string[]> {
   const people = Object.entries(addresses).map(([username, email]) => ({
-    ...{
-      key: username,
-      username,
-      email,
-      displayName: '',
-      guest: false,
-      inactive: false,
-      mark: '',
-      sameAs: '',
-    },
+    key: username,
+    username,
+    email,
+    displayName: '',
+    guest: false,
+    inactive: false,
+    mark: '',
+    sameAs: '',
   }));
   const { outcomes } = await chat.imports
     .as(operator)

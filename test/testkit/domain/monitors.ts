@@ -53,7 +53,12 @@ export async function startMonitorWorld(store?: Store) {
   const pages = async () =>
     (await messages()).filter(stateOf).map((one) => `${stateOf(one)} ${one.text.split('\n')[0]}`);
   return {
-    ...{ ...world, cluster, conversationId, messages, pass, pages },
+    ...world,
+    cluster,
+    conversationId,
+    messages,
+    pass,
+    pages,
     addNode: async (own = world.store, more: ChatOptions = {}) => {
       const node = (await startChat({ ...options, ...more, store: own, clock })).chat;
       nodes.push(node);

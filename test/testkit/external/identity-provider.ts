@@ -108,17 +108,18 @@ export class IdentityProvider {
     const provider = new Provider(this.issuer, {
       clients: [
         {
-          ...{ client_id: clientId, client_secret: clientSecret, redirect_uris: [...redirects] },
-          ...{ grant_types: ['authorization_code', 'refresh_token'], response_types: ['code'] },
+          client_id: clientId,
+          client_secret: clientSecret,
+          redirect_uris: [...redirects],
+          grant_types: ['authorization_code', 'refresh_token'],
+          response_types: ['code'],
           token_endpoint_auth_method: 'client_secret_post',
         },
       ],
       claims: {
-        ...{
-          openid: ['sub', 'sid'],
-          profile: ['name', 'preferred_username'],
-          email: ['email', 'email_verified'],
-        },
+        openid: ['sub', 'sid'],
+        profile: ['name', 'preferred_username'],
+        email: ['email', 'email_verified'],
         groups: ['groups'],
       },
       scopes: ['openid', 'offline_access', 'profile', 'email', 'groups'],

@@ -32,10 +32,14 @@ export async function startMinio(env: Readonly<Record<string, string>> = {}): Pr
   const child = spawn(findMinio(), ['server', '--quiet', '--address', address, folder], {
     stdio: ['ignore', 'pipe', 'pipe'],
     env: {
-      ...{ PATH: process.env.PATH, HOME: folder },
-      ...{ MINIO_ROOT_USER: accessKey, MINIO_ROOT_PASSWORD: secretKey },
+      PATH: process.env.PATH,
+      HOME: folder,
+      MINIO_ROOT_USER: accessKey,
+      MINIO_ROOT_PASSWORD: secretKey,
       // It talks to nobody but the tests.
-      ...{ MINIO_BROWSER: 'off', MINIO_UPDATE: 'off', MINIO_CALLHOME_ENABLE: 'off' },
+      MINIO_BROWSER: 'off',
+      MINIO_UPDATE: 'off',
+      MINIO_CALLHOME_ENABLE: 'off',
       ...env,
     },
   });

@@ -50,10 +50,13 @@ export async function startNtfy(options: object = {}, host = '127.0.0.1'): Promi
   const url = `http://${host}:${port}`;
   // Its own file and environment have no upstream server, Firebase, web push or SMTP, so it talks only to the tests.
   const config = {
-    ...{ 'listen-http': `${host}:${port}`, 'upstream-base-url': '' },
+    'listen-http': `${host}:${port}`,
+    'upstream-base-url': '',
     // The default limits apply, but the phone doesn't share them.
-    ...{ 'behind-proxy': true, 'visitor-request-limit-exempt-hosts': phoneAddress },
-    ...{ 'auth-file': join(folder, 'users.db'), 'auth-default-access': 'deny-all' },
+    'behind-proxy': true,
+    'visitor-request-limit-exempt-hosts': phoneAddress,
+    'auth-file': join(folder, 'users.db'),
+    'auth-default-access': 'deny-all',
     'auth-startup-queries': 'pragma synchronous = off;',
     'auth-users': [`holdfast:${hash}:user`, `phone:${hash}:user`],
     'auth-access': ['holdfast:*:write-only', 'holdfast:private:deny-all', 'phone:*:read-only'],
@@ -82,7 +85,9 @@ export async function startNtfy(options: object = {}, host = '127.0.0.1'): Promi
     return (await fetch(`${url}/v1/health`).catch(() => undefined))?.ok === true;
   });
   return {
-    ...{ url, settings: { url, token }, login: { user: 'holdfast', password } },
+    url,
+    settings: { url, token },
+    login: { user: 'holdfast', password },
     received: async (topic) => {
       const headers = { authorization: `Bearer ${phoneToken}`, 'x-forwarded-for': phoneAddress };
       const lines = await (await fetch(`${url}/${topic}/json?poll=1`, { headers })).text();

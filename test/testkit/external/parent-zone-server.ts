@@ -64,7 +64,10 @@ export class ParentZoneServer {
     const { id, questions = [], flag_rd: isRecursive } = decode(bytes);
     const { name = '', type } = questions[0] ?? {};
     const reply = (flags: number, sections: Record<string, Answer[]> = {}): Packet => ({
-      ...{ type: 'response', id, questions, flags },
+      type: 'response',
+      id,
+      questions,
+      flags,
       ...sections,
     });
     if (this.fault === (isRecursive ? 'resolver' : 'parent'))

@@ -93,7 +93,13 @@ export async function startPebble({
   await writeFile(file('both.pem'), authority + root);
   const directory = `https://${address}:${port}/dir`;
   return {
-    ...{ directory, ca, root, rootFile: file('root.pem'), httpPort, program, setNames },
+    directory,
+    ca,
+    root,
+    rootFile: file('root.pem'),
+    httpPort,
+    program,
+    setNames,
     settings: { directory, ca, http_port: httpPort },
     env: { HOLDFAST_ACME_DIRECTORY: directory, NODE_EXTRA_CA_CERTS: file('both.pem') },
   };

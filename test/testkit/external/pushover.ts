@@ -46,12 +46,10 @@ export class MockPushover extends MockService {
     const { callback, user = '' } = message.fields;
     if (callback === undefined) return undefined;
     const { status } = await this.post(callback, {
-      ...{
-        receipt: message.receipt,
-        acknowledged: '1',
-        acknowledged_by: user,
-        acknowledged_by_device: 'phone',
-      },
+      receipt: message.receipt,
+      acknowledged: '1',
+      acknowledged_by: user,
+      acknowledged_by_device: 'phone',
       acknowledged_at: String(Math.floor(Date.now() / 1_000)),
     });
     return status;

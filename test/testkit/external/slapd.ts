@@ -81,7 +81,11 @@ export class Slapd {
   async person(uid: string, more: Attributes = {}): Promise<string> {
     const names = { cn: uid, sn: uid };
     return this.add(`uid=${uid},ou=people,${base}`, {
-      ...{ objectClass: 'inetOrgPerson', uid, userPassword: `${uid}'s secret`, ...names, ...more },
+      objectClass: 'inetOrgPerson',
+      uid,
+      userPassword: `${uid}'s secret`,
+      ...names,
+      ...more,
     });
   }
 
@@ -105,15 +109,19 @@ export class Slapd {
   /** Over StartTLS. */
   settings(change: Partial<LdapSettings> = {}): LdapSettings {
     return {
-      ...{ name: 'Example', rules: {}, newAccounts: true, mostLeavers: 20 },
-      ...{
-        url: `ldap://localhost:${this.port}`,
-        tls: 'starttls',
-        ca: this.ca,
-        bindDn: root,
-        password: secret,
-      },
-      ...{ base: `ou=people,${base}`, filter: '(objectClass=inetOrgPerson)', groupBase: undefined },
+      name: 'Example',
+      rules: {},
+      newAccounts: true,
+      mostLeavers: 20,
+
+      url: `ldap://localhost:${this.port}`,
+      tls: 'starttls',
+      ca: this.ca,
+      bindDn: root,
+      password: secret,
+      base: `ou=people,${base}`,
+      filter: '(objectClass=inetOrgPerson)',
+      groupBase: undefined,
       attributes: { username: 'uid', displayName: 'cn', id: 'entryUUID', groups: 'memberOf' },
       ...change,
     };

@@ -41,16 +41,15 @@ export class LivingModel {
   add(author: string, text: string | null, replyTo = 0): number {
     if (replyTo > 0 && !this.sees(author, replyTo)) throw new ChatError('REPLY_NOT_FOUND');
     return this.log.push({
-      ...{
-        author,
-        text,
-        event: text === null,
-        replyTo,
-        versions: [],
-        edits: new Map(),
-        reactions: new Map(),
-      },
-      ...{ hidden: new Set(), pinned: false },
+      author,
+      text,
+      event: text === null,
+      replyTo,
+      versions: [],
+      edits: new Map(),
+      reactions: new Map(),
+      hidden: new Set(),
+      pinned: false,
     });
   }
 
@@ -104,14 +103,12 @@ export class LivingModel {
       if (!this.sees(who, i + 1) || hidden.has(who)) return [];
       const gone = text === null && !event;
       return {
-        ...{
-          seq: i + 1,
-          author,
-          text,
-          replyTo: gone ? 0 : replyTo,
-          edited: !gone && versions.length > 0,
-          pinned,
-        },
+        seq: i + 1,
+        author,
+        text,
+        replyTo: gone ? 0 : replyTo,
+        edited: !gone && versions.length > 0,
+        pinned,
         reactions: [...reactions].map(
           ([emoji, people]) => `${emoji} ${people.size}${people.has(who) ? '*' : ''}`,
         ),

@@ -16,9 +16,27 @@ export type Room = { readonly id: string; readonly people: readonly Caller[]; re
 
 const usernames = ['ann', 'ben', 'cat', 'dan'];
 const weights = {
-  ...{ send: 14, reply: 14, quote: 2, forward: 2, file: 4, react: 16, unreact: 8, edit: 8, pin: 3 },
-  ...{ follow: 6, readThread: 5, read: 1, move: 3, title: 2, delete: 5, hide: 1, save: 1 },
-  ...{ leave: 0.5, add: 2, block: 0.5, hold: 1 },
+  send: 14,
+  reply: 14,
+  quote: 2,
+  forward: 2,
+  file: 4,
+  react: 16,
+  unreact: 8,
+  edit: 8,
+  pin: 3,
+  follow: 6,
+  readThread: 5,
+  read: 1,
+  move: 3,
+  title: 2,
+  delete: 5,
+  hide: 1,
+  save: 1,
+  leave: 0.5,
+  add: 2,
+  block: 0.5,
+  hold: 1,
 };
 
 /** What four people do in a group and a direct conversation, with old messages as much as with new ones. */
@@ -145,8 +163,11 @@ export class RandomHistory {
 
   private async send(room: Room, author: Caller, more: Partial<SendRequest>): Promise<void> {
     const request = {
-      ...{ target: { conversationId: room.id }, text: this.text(), clientMessageId: `m${this.count}` },
-      ...{ knownSeq: room.sent.at(-1)?.seq, ...more },
+      target: { conversationId: room.id },
+      text: this.text(),
+      clientMessageId: `m${this.count}`,
+      knownSeq: room.sent.at(-1)?.seq,
+      ...more,
     };
     const message = await this.perform('send', (chat) => chat.messages.send(author, request));
     if (message) room.sent.push({ seq: message.seq, author, threadSeq: more.threadSeq ?? 0 });

@@ -175,7 +175,9 @@ export class ThreadModel {
     if (!this.begun.has(seq) || (answers.length === 0 && !readable.has(seq))) return undefined;
     const unread = this.unreadIn(name, seq);
     return {
-      ...{ seq, answerCount: answers.length, lastSeq: answers.at(-1)?.seq ?? 0 },
+      seq,
+      answerCount: answers.length,
+      lastSeq: answers.at(-1)?.seq ?? 0,
       lastTime: answers.at(-1)?.time ?? 0,
       lastSenders: [
         ...new Set(
@@ -185,8 +187,10 @@ export class ThreadModel {
             .map(({ sender }) => sender),
         ),
       ],
-      ...{ following: follows.has(seq), readSeq: this.readIn(name, seq) },
-      ...{ unreadCount: unread.length, mentionCount: calling(name, unread) },
+      following: follows.has(seq),
+      readSeq: this.readIn(name, seq),
+      unreadCount: unread.length,
+      mentionCount: calling(name, unread),
     };
   }
 

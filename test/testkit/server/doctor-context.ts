@@ -120,13 +120,25 @@ export async function codesOf(
 ): Promise<string[]> {
   const folder = await temporaryFolder();
   const context: CheckContext = {
-    ...{ folder, record, self: undefined, others: [], path: undefined, now: Date.now() },
-    ...{ status: statusWith(), stored: storedWith(), raft: raftWith(), network: new TestNetwork() },
+    folder,
+    record,
+    self: undefined,
+    others: [],
+    path: undefined,
+    now: Date.now(),
+    status: statusWith(),
+    stored: storedWith(),
+    raft: raftWith(),
+    network: new TestNetwork(),
     disk: { freeBytes: async () => Promise.resolve(2 ** 40), syncLatency: async () => Promise.resolve(1) },
     ...changes,
     config: {
       ...readConfig(undefined, {}),
-      ...{ host: '127.0.0.1', port: 0, webPort: 0, serverData: folder, cluster },
+      host: '127.0.0.1',
+      port: 0,
+      webPort: 0,
+      serverData: folder,
+      cluster,
       ...changes.config,
     },
   };

@@ -17,8 +17,16 @@ export function pageOf(
   changes: Partial<OutgoingPage> = {},
 ): OutgoingPage {
   return {
-    ...{ kind, address, purpose: 'page', title: 'Urgent', text: 'The database is down', language: 'en' },
-    ...{ prompt: 'Acknowledge', link: 'https://chat.example.org/#/m/1', token: goodToken, ...changes },
+    kind,
+    address,
+    purpose: 'page',
+    title: 'Urgent',
+    text: 'The database is down',
+    language: 'en',
+    prompt: 'Acknowledge',
+    link: 'https://chat.example.org/#/m/1',
+    token: goodToken,
+    ...changes,
   };
 }
 

@@ -30,7 +30,7 @@ export function ActivityRow({ item, conversation }: ActivityRowProps) {
         time={createTime}
         mark={unread && <span className={styles.unread}>{t('threads.onlyUnread')}</span>}
       />
-      <ListedMessages {...{ conversationId, conversation }} messages={[message]} />
+      <ListedMessages conversationId={conversationId} conversation={conversation} messages={[message]} />
     </li>
   );
 }

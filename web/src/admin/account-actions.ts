@@ -104,7 +104,9 @@ export function itemsFor(account: ManagedAccount, ways: Ways): readonly MenuItem
     },
     ...(isBot(username) ? [] : [saving]),
     {
-      ...{ label: t('admin.askToDisable'), danger: true, opens: true },
+      label: t('admin.askToDisable'),
+      danger: true,
+      opens: true,
       onSelect: () =>
         ask(
           {

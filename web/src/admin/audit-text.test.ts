@@ -4,8 +4,16 @@ import { t } from '../i18n/translate.js';
 import { auditText } from './audit-text.js';
 
 const entry: AuditEntry = {
-  ...{ number: 1, time: 0, by: 'account', actor: 'ann', address: '' },
-  ...{ action: 'account.role', subject: 'AFTER', before: 'member', after: 'owner', count: 1 },
+  number: 1,
+  time: 0,
+  by: 'account',
+  actor: 'ann',
+  address: '',
+  action: 'account.role',
+  subject: 'AFTER',
+  before: 'member',
+  after: 'owner',
+  count: 1,
 };
 const byAnn = (action: string) => `ann ${action}`;
 

@@ -25,11 +25,14 @@ export function GroupsSection({ holds, onChanged }: HoldsProps) {
     <>
       <ManagedGroups
         lead={t('admin.groupsLead')}
-        {...{ version, busy, problem }}
+        version={version}
+        busy={busy}
+        problem={problem}
         itemsOf={(group) => [
           group.held
             ? {
-                ...{ label: t('admin.askToEndHold'), opens: true },
+                label: t('admin.askToEndHold'),
+                opens: true,
                 onSelect: () => ask(endQuestion(group.title), () => void hold(group)),
               }
             : { label: t('admin.hold'), onSelect: () => void hold(group) },

@@ -73,7 +73,13 @@ export function GroupsTab() {
   };
   return (
     <>
-      <ManagedGroups lead={t('admin.groupsTabLead')} {...{ version, busy, problem, itemsOf }}>
+      <ManagedGroups
+        lead={t('admin.groupsTabLead')}
+        version={version}
+        busy={busy}
+        problem={problem}
+        itemsOf={itemsOf}
+      >
         <Button busy={busy} onClick={() => void run(askForAll)}>
           {t('admin.previews.turnOnAll')}
         </Button>

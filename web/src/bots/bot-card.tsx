@@ -29,11 +29,9 @@ export function BotCard({ bot, calls, isOwner, described, onEdit, onAdd, onEnd, 
   const { username, reads, commands, tokens, hooks } = bot;
   const remove = () =>
     onEnd({
-      ...{
-        question: t('bots.removeQuestion', { name: username }),
-        text: bot.external ? t('bots.external') : t('bots.removeText'),
-        label: t('bots.remove'),
-      },
+      question: t('bots.removeQuestion', { name: username }),
+      text: bot.external ? t('bots.external') : t('bots.removeText'),
+      label: t('bots.remove'),
       end: () => calls.remove(username),
     });
   const row = (id: string, what: string, more: ReactNode, end: Ending['end']) => (

@@ -103,7 +103,9 @@ export function GroupBots({ id, group }: { readonly id: string; readonly group: 
           {bots.map((bot) => (
             <BotCard
               key={bot.accountId}
-              {...{ bot, calls, isOwner }}
+              bot={bot}
+              calls={calls}
+              isOwner={isOwner}
               described={commands.filter(
                 ({ botId, name: word, description }) =>
                   botId === bot.accountId && (description !== '' || !bot.commands.includes(word)),

@@ -75,7 +75,14 @@ export function CallStage({ line }: { readonly line: Line }) {
       <ul className={styles.tiles} data-count={count} aria-label={t('calls.people')}>
         {called && <CallTile username={called} tracks={undefined} muted={false} video="none" />}
         {peers.map(({ key, username, connection, muted, video, state }) => (
-          <CallTile key={key} {...{ username, muted, video, state }} tracks={connection?.received} />
+          <CallTile
+            key={key}
+            username={username}
+            muted={muted}
+            video={video}
+            state={state}
+            tracks={connection?.received}
+          />
         ))}
         {invites.map(({ username, state }) => (
           <CallTile

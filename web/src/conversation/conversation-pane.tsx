@@ -183,7 +183,7 @@ function OpenConversation(props: OpenTimeline & ConversationPaneProps) {
         )}
         {!isCovered && (
           <LazyBoundary>
-            <CallPanel {...{ target, conversation, mayCall }} />
+            <CallPanel target={target} conversation={conversation} mayCall={mayCall} />
           </LazyBoundary>
         )}
         {conversation?.group?.reportCount !== undefined && !isEncryptedDirect(id) && (
@@ -282,7 +282,7 @@ function OpenConversation(props: OpenTimeline & ConversationPaneProps) {
       </div>
       {dialog && (
         <LazyBoundary>
-          <MessageDialogs {...{ dialog, messages, actions }} onClose={tools.closeDialog} />
+          <MessageDialogs dialog={dialog} messages={messages} actions={actions} onClose={tools.closeDialog} />
         </LazyBoundary>
       )}
       {thread !== undefined && id !== undefined && (

@@ -49,7 +49,7 @@ const noContext: AlertContext = { unresolved: [], paged: [] };
 export function DeclareDialog({ request }: { readonly request: DeclareRequest }): ReactNode {
   const { alert } = request;
   return alert ? (
-    <FromAlert {...{ request, alert }} />
+    <FromAlert request={request} alert={alert} />
   ) : (
     <DeclareForm request={request} context={noContext} />
   );

@@ -77,7 +77,7 @@ function Bar({ incident, isOutdated }: IncidentProps & { readonly isOutdated: bo
         </span>
       </div>
       <Actions incident={incident} isUpdateDue={isOverdue(incident, now)} />
-      <LatestUpdate {...{ incident, now, isOutdated }} />
+      <LatestUpdate incident={incident} now={now} isOutdated={isOutdated} />
     </section>
   );
 }

@@ -30,7 +30,7 @@ function ActionDialog({ kind, conversationId, Markdown }: ActionDialogProps): Re
   if (!state) return null;
   if (kind === 'page') return <PageDialog {...state} />;
   if (kind === 'edit') return <EditDialog incident={state.incident} reload={reload} />;
-  if (kind === 'timeline') return <TimelineDialog {...state} {...{ problem, reload }} />;
-  if (kind === 'review') return <ReviewDialog {...state} {...{ problem, Markdown }} />;
-  return <UpdateDialog {...state} {...{ kind, reload }} />;
+  if (kind === 'timeline') return <TimelineDialog {...state} problem={problem} reload={reload} />;
+  if (kind === 'review') return <ReviewDialog {...state} problem={problem} Markdown={Markdown} />;
+  return <UpdateDialog {...state} kind={kind} reload={reload} />;
 }

@@ -64,7 +64,7 @@ export function IncidentsTab(): ReactNode {
   const rows = (part: 'open' | 'resolved' | 'archived'): readonly ReactNode[] =>
     listed.incidents
       .filter((one) => (one.status === 'resolved' ? 'resolved' : one.archived ? 'archived' : 'open') === part)
-      .map((incident) => <IncidentRow key={incident.conversationId} {...{ incident, now }} />);
+      .map((incident) => <IncidentRow key={incident.conversationId} incident={incident} now={now} />);
   const [open, resolved, archived] = [rows('open'), rows('resolved'), rows('archived')];
   const showMore = async (): Promise<void> => {
     wanted.current = listed.incidents.length + pageSize;

@@ -53,7 +53,7 @@ export function Palette({ onShortcuts }: { readonly onShortcuts: () => void }) {
   };
   return (
     <>
-      {isOpen && <OpenPalette visited={visited.current} {...{ perform, onShortcuts }} />}
+      {isOpen && <OpenPalette visited={visited.current} perform={perform} onShortcuts={onShortcuts} />}
       {dialog && <LazyBoundary>{dialog}</LazyBoundary>}
     </>
   );
@@ -154,7 +154,10 @@ function OpenPalette({ visited, perform, onShortcuts }: OpenPaletteProps) {
           <PaletteList
             id={listId}
             text={text.trim()}
-            {...{ field, entered, visited, onShortcuts }}
+            field={field}
+            entered={entered}
+            visited={visited}
+            onShortcuts={onShortcuts}
             onActive={setActiveId}
             onChosen={choose}
           />

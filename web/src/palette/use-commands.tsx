@@ -177,7 +177,11 @@ function conversationCommands(
       command(
         icons.LogOutIcon,
         t('menus.leaveGroup'),
-        { dialog: (onClose) => <LeaveGroupDialog end="leave" {...{ conversation, group, onClose }} /> },
+        {
+          dialog: (onClose) => (
+            <LeaveGroupDialog end="leave" conversation={conversation} group={group} onClose={onClose} />
+          ),
+        },
         about,
       ),
   ];

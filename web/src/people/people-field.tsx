@@ -90,13 +90,20 @@ export function PeopleField({ label, hint, defaultValue = [], onValue }: PeopleF
         {label}
       </label>
       <NameSuggestions
-        {...{ field, query, schedules }}
+        field={field}
+        query={query}
+        schedules={schedules}
         names={isOpen ? offered : []}
         onPick={(name) => change([...chosen, name])}
         onDismiss={() => setIsOpen(false)}
       >
         <ChosenPeople
-          {...{ id, chosen, schedules, field, onPaste, onKeyDown }}
+          id={id}
+          chosen={chosen}
+          schedules={schedules}
+          field={field}
+          onPaste={onPaste}
+          onKeyDown={onKeyDown}
           onRemove={(name) =>
             change(
               chosen.filter((one) => one !== name),

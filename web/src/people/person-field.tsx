@@ -22,7 +22,8 @@ export function PersonField(props: ComponentProps<typeof TextField>) {
   const isComplete = names.length === 1 && names[0]?.toLowerCase() === bareName(query).toLowerCase();
   return (
     <NameSuggestions
-      {...{ field, query }}
+      field={field}
+      query={query}
       names={isComplete ? [] : names}
       onPick={(name) => {
         onValue(name);

@@ -64,7 +64,11 @@ export function SavedPage() {
                     </ContextButton>
                   </ContextLine>
                   {message && !message.deleted && (
-                    <ListedMessages {...{ conversationId, conversation }} messages={[message]} />
+                    <ListedMessages
+                      conversationId={conversationId}
+                      conversation={conversation}
+                      messages={[message]}
+                    />
                   )}
                 </li>
               );

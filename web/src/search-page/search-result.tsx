@@ -67,7 +67,9 @@ export function SearchResult({ hit, conversation, route, onChosen }: SearchResul
       </ContextLine>
       {problem !== '' && <Notice look="bad">{problem}</Notice>}
       <ListedMessages
-        {...{ conversationId, conversation, excerptOf }}
+        conversationId={conversationId}
+        conversation={conversation}
+        excerptOf={excerptOf}
         {...(hasContext && threadSeq && { threadSeq })}
         isPreview={unjoinedGroup !== undefined}
         messages={[

@@ -21,5 +21,13 @@ export function TimeZoneChoice({ value, onValue }: TimeZoneChoiceProps) {
     ] as const;
   }, [value]);
   const hint = zoneWarning(value) ?? t('profile.timeZoneHint');
-  return <SelectField label={t('profile.timeZone')} {...{ value, options, onValue, hint }} />;
+  return (
+    <SelectField
+      label={t('profile.timeZone')}
+      value={value}
+      options={options}
+      onValue={onValue}
+      hint={hint}
+    />
+  );
 }

@@ -43,7 +43,8 @@ export function FollowedThread(props: FollowedThreadProps) {
   return (
     <li data-unread={unreadCount > 0 || undefined}>
       <ContextLine
-        {...{ to, conversation }}
+        to={to}
+        conversation={conversation}
         notes={[t('threads.answers', { count: answerCount })]}
         time={lastTime || root?.createTime}
         mark={<UnreadMark thread={thread} />}
@@ -56,7 +57,10 @@ export function FollowedThread(props: FollowedThreadProps) {
       </ContextLine>
       {!root && <p className={styles.unseen}>{t('threads.rootUnseen')}</p>}
       <ListedMessages
-        {...{ conversationId, conversation, threadSeq, above }}
+        conversationId={conversationId}
+        conversation={conversation}
+        threadSeq={threadSeq}
+        above={above}
         messages={root ? [root, ...replies] : replies}
         hasReplyBox={!isOpen}
         onReplied={({ seq }) => showsAllUnread && markRead(seq)}

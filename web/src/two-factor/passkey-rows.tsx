@@ -62,7 +62,9 @@ export function PasskeyRows({ calls, passkeys, change, onCodes, onRemove, busy }
           </Button>
         </div>
       ))}
-      {adding && <AddDialog {...{ calls, change, onCodes }} onClose={() => setAdding(false)} />}
+      {adding && (
+        <AddDialog calls={calls} change={change} onCodes={onCodes} onClose={() => setAdding(false)} />
+      )}
     </>
   );
 }

@@ -90,7 +90,10 @@ export class Passkeys {
       const { id, publicKey, counter, transports = [] } = credential;
       return {
         passkey: {
-          ...{ id, counter, domain, synced: credentialBackedUp },
+          id,
+          counter,
+          domain,
+          synced: credentialBackedUp,
           publicKey: Buffer.from(publicKey).toString('base64url'),
           transports: transports.filter((one) => /^[a-z-]{1,20}$/.test(one)).slice(0, 8),
         },

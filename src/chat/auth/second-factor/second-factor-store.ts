@@ -71,7 +71,9 @@ export class SecondFactorStore {
       }),
       recoveryCodes: record.recoveryCodes.length,
       recoveryTime: record.recoveryTime,
-      ...{ isRequired, requiredTime: isRequired ? until : 0, resetTime: record.resetTime },
+      isRequired,
+      requiredTime: isRequired ? until : 0,
+      resetTime: record.resetTime,
     };
   }
 

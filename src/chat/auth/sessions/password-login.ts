@@ -61,7 +61,13 @@ export class PasswordLogin {
     if (directory && outside.person) {
       const owner = await directory.enter(outside.person, address);
       return this.opening.open({
-        ...{ ...owner, deviceName, address, device, origin: from.origin, second, holds: () => true },
+        ...owner,
+        deviceName,
+        address,
+        device,
+        origin: from.origin,
+        second,
+        holds: () => true,
         also: async (tx) => this.guard.success(tx, owner.accountId, { ...from, ...owner }),
       });
     }
@@ -75,7 +81,13 @@ export class PasswordLogin {
     const account = found.record;
     if (!request.alsoProven) await this.rule.require(account.id);
     return this.opening.open({
-      ...{ accountId: account.id, folded, deviceName, address, device, origin: from.origin, second },
+      accountId: account.id,
+      folded,
+      deviceName,
+      address,
+      device,
+      origin: from.origin,
+      second,
       // The password was checked against an earlier state of the account.
       holds: (current) => current.passwordHash === account.passwordHash,
       also: async (tx) => this.guard.success(tx, account.id, from),

@@ -63,7 +63,10 @@ export class PasswordlessLogin {
     const { accountId, folded } = owner;
     return this.opening.open({
       ...owner,
-      ...{ deviceName, device, address, origin },
+      deviceName,
+      device,
+      address,
+      origin,
       also: async (tx) => this.guard.success(tx, accountId, { accountId, folded, origin }),
     });
   }

@@ -13,7 +13,11 @@ export function requireSessionId(sessionId: string): void {
 export function viewOf(session: SessionRecord & { readonly id: string }, { sessionId }: Caller): Session {
   const { id, deviceName, createTime, expireTime, client, browser, system, address, isNew } = session;
   return {
-    ...{ id, deviceName, createTime, expireTime, current: id === sessionId },
+    id,
+    deviceName,
+    createTime,
+    expireTime,
+    current: id === sessionId,
     useTime: session.breakGlass ? createTime : expireTime - lifetime,
     ...(client !== '' && { client }),
     ...(browser !== '' && { browser }),
@@ -37,7 +41,8 @@ export function callerOf(
   }: Partial<SessionRecord>,
 ): Caller {
   return {
-    ...{ accountId, sessionId },
+    accountId,
+    sessionId,
     ...(silenced && { silenced }),
     ...(breakGlass && { breakGlassUntil: expireTime }),
     ...(scope === '' ? guest && { guest } : { scope }),

@@ -237,7 +237,12 @@ export class GroupCommitBuilder extends LogCommitBuilder<GroupOperation, GroupSt
   ): void {
     this.addMessage({
       ...plainMessage,
-      ...{ sender, text, clientMessageId: '', mentions: [], event: kind, subjects },
+      sender,
+      text,
+      clientMessageId: '',
+      mentions: [],
+      event: kind,
+      subjects,
     });
   }
 

@@ -195,7 +195,9 @@ export function addAccountCommands(program: Command): void {
         const shown = displayName === '' ? username : `${displayName} (@${username})`;
         const after = [profile.title, statusText(profile)].map((text) => (text ? ` · ${text}` : '')).join('');
         session.output.print(`Others see you as ${printable(shown + after)}.`, {
-          ...{ username, display_name: displayName, status: profile.status },
+          username,
+          display_name: displayName,
+          status: profile.status,
           ...profileDetailsJson(profile),
         });
       }),

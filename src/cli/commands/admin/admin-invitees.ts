@@ -108,12 +108,12 @@ export function addInviteeCommands(admin: Command): void {
           throw new CliError(exitStatus.usage, '--account needs exactly one valid address.');
         const username = account === undefined ? undefined : (await unusedAccount(calls, account)).username;
         const results = await calls.invite({
-          ...{
-            guest: options.guest === true,
-            resend: options.resend === true,
-            language: options.language ?? '',
-          },
-          ...{ allWaiting: waiting, addressOnly: options.addressOnly === true, validateOnly: dryRun },
+          guest: options.guest === true,
+          resend: options.resend === true,
+          language: options.language ?? '',
+          allWaiting: waiting,
+          addressOnly: options.addressOnly === true,
+          validateOnly: dryRun,
           people: people.map((one) => ({ ...one, username: username ?? one.username })),
           groups: options.channel?.map(groupReference) ?? [],
         });

@@ -71,7 +71,11 @@ function pagingJson({ settings, providers }: PagingStatus) {
   return {
     settings: Object.fromEntries(Object.entries(settings).map(([name, value]) => [snakeCase(name), value])),
     providers: providers.map(({ kind, state, callsBack, peopleCount, sentCount, lastError }) => ({
-      ...{ kind, state: snakeCase(state), calls_back: callsBack, people: peopleCount, sent: sentCount },
+      kind,
+      state: snakeCase(state),
+      calls_back: callsBack,
+      people: peopleCount,
+      sent: sentCount,
       last_error: lastError ? { text: lastError.text, time: iso(lastError.time) } : null,
     })),
   };

@@ -17,8 +17,15 @@ export function addScimCommands(admin: Command): void {
       const iso = (time: number) => (time === 0 ? null : new Date(time).toISOString());
       const { url, users, groups, error, spared, troubles } = status;
       session.output.print(describe(status), {
-        ...{ url, users, groups, token_time: iso(status.tokenTime), request_time: iso(status.requestTime) },
-        ...{ error_time: iso(status.errorTime), error, spared, troubles },
+        url,
+        users,
+        groups,
+        token_time: iso(status.tokenTime),
+        request_time: iso(status.requestTime),
+        error_time: iso(status.errorTime),
+        error,
+        spared,
+        troubles,
       });
     }),
   );

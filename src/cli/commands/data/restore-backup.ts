@@ -32,7 +32,14 @@ export async function restoreBackup(
     const reading = { ...options, signal, onProgress, onWarning, readsOnce: false };
     return withBackupSource(source, reading, async ({ open, repository, listEarlier }) => {
       const restored = await restoreData({
-        ...{ configPath, nodeId, env: process.env, signal, open, listEarlier, withoutSessions, runNode },
+        configPath,
+        nodeId,
+        env: process.env,
+        signal,
+        open,
+        listEarlier,
+        withoutSessions,
+        runNode,
         onChecked: () => (label = 'restoring'),
       });
       return { ...restored, snapshot: restored.earlier ?? repository?.snapshot.name };
@@ -54,7 +61,12 @@ export async function restoreBackup(
   const again = { bot_tokens: withoutSessions ? (checked.revocable.bot_tokens ?? 0) : 0 };
   const notes = restoreNotes(header, already ? again : checked.revocable, withoutSessions);
   session.output.print([sentence + (already ? '' : asInBackup), ...nextSteps(outcome)].join('\n'), {
-    ...{ restored: source, snapshot, already, resumed, ...counts, sha256: trailer.sha256 },
+    restored: source,
+    snapshot,
+    already,
+    resumed,
+    ...counts,
+    sha256: trailer.sha256,
     ...(pending && { pending }),
     ...missingJson(checked.missing.lines),
     ...notes.json,

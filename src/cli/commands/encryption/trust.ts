@@ -188,13 +188,16 @@ async function printMembers({ session, client, encryption }: EncryptionUser, who
 function printMember({ output }: CliSession, member: EncryptedMember): void {
   const { accountId, username, key, standing, needsDecision, isRetired, isVerified, deviceCount } = member;
   output.print(`${printable(username)}: ${standingText(member)}`, {
-    ...{ account_id: accountId, username, key, standing: snakeCase(standing), needs_decision: needsDecision },
-    ...{
-      retired: isRetired,
-      verified: isVerified,
-      was_verified: member.wasVerified,
-      device_count: deviceCount,
-    },
+    account_id: accountId,
+    username,
+    key,
+    standing: snakeCase(standing),
+    needs_decision: needsDecision,
+
+    retired: isRetired,
+    verified: isVerified,
+    was_verified: member.wasVerified,
+    device_count: deviceCount,
   });
 }
 
@@ -208,7 +211,12 @@ function personJson({
   deviceCount,
 }: PersonIdentity) {
   return {
-    ...{ account_id: accountId, username, key, safety_number: safetyNumber },
-    ...{ changed: hasChanged, verified: isVerified, device_count: deviceCount },
+    account_id: accountId,
+    username,
+    key,
+    safety_number: safetyNumber,
+    changed: hasChanged,
+    verified: isVerified,
+    device_count: deviceCount,
   };
 }

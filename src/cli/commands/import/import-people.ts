@@ -143,7 +143,8 @@ export async function createAll(
       // Standard output can be the same terminal.
       progress.clear();
       output.print([printable(username), link && printable(link.link)].filter(Boolean).join('  '), {
-        ...{ username, created: true },
+        username,
+        created: true,
         ...(link && expireTime !== undefined && { link: link.link, expire_time: iso(expireTime) }),
       });
     }

@@ -43,10 +43,13 @@ export function printReport(output: Pick<Output, 'print'>, report: ImportReport)
     lines.push(`  ${whyOmitted[why]}: ${number(count)}`, ...namesLine(names, '    '));
   const text = [lines.map((line) => printable(line)).join('\n'), '', totalsTable(report)].join('\n');
   output.print(text.replaceAll('\n\n\n', '\n\n'), {
-    ...{ program: program.toLowerCase(), dry_run: dryRun },
+    program: program.toLowerCase(),
+    dry_run: dryRun,
     totals: Object.fromEntries(countedKinds.map((kind) => [kind, countJson(totalOf(report, kind))])),
     people: report.people.map(({ name, outcome, request, formerKeys }) => ({
-      ...{ name, username: outcome.username, result: personResults[outcome.state] },
+      name,
+      username: outcome.username,
+      result: personResults[outcome.state],
       ...(formerKeys !== undefined && { renamed_from: formerKeys[0] }),
       ...(outcome.state === 'new' && { disabled: request.inactive, guest: request.guest }),
       ...(outcome.restricted && { disabled: request.inactive, guest: request.guest }),
@@ -245,7 +248,11 @@ function conversationJson({
   tally,
 }: ConversationReport) {
   return {
-    ...{ name: label, kind, open, archived, result: result === 'leftOut' ? 'left_out' : result },
+    name: label,
+    kind,
+    open,
+    archived,
+    result: result === 'leftOut' ? 'left_out' : result,
     ...(why !== undefined && { why }),
     ...(renamedFrom !== undefined && { renamed_from: renamedFrom }),
     ...(merged && { merged }),

@@ -41,8 +41,16 @@ export async function runImport(
   const move = async (read: ReadSource, isDry: boolean) =>
     step(async (signal, progress) =>
       importHistory(read, ImportClient.of(client, signal), {
-        ...{ same, separate, renamed, closed, source, download, signal, dryRun: isDry },
-        ...{ merge: options.merge, renameChannel: options.renameChannel },
+        same,
+        separate,
+        renamed,
+        closed,
+        source,
+        download,
+        signal,
+        dryRun: isDry,
+        merge: options.merge,
+        renameChannel: options.renameChannel,
         onProgress: (what, part) => progress.update(isDry ? 'comparing' : `importing ${what}`, part),
         onUndecided: (people) => {
           if (dryRun) return;

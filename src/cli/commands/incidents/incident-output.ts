@@ -82,7 +82,14 @@ export function incidentJson(incident: Incident): object {
   const { conversationId, title, handle, visibility, severity, status, lead, latestUpdate, joined } =
     incident;
   return {
-    ...{ conversation_id: conversationId, title, handle, visibility, severity, status, lead, joined },
+    conversation_id: conversationId,
+    title,
+    handle,
+    visibility,
+    severity,
+    status,
+    lead,
+    joined,
     archived: incident.archived,
     declare_time: iso(incident.declareTime),
     resolve_time: timeJson(incident.resolveTime),

@@ -118,7 +118,10 @@ For an example bot, see docs/api/scripting.md.`,
         });
         const from = await file?.load();
         const stream: EventStream = client.subscribe({
-          ...{ kinds, changes, from, onState },
+          kinds,
+          changes,
+          from,
+          onState,
           // Quiet hours can change.
           personal: options.mentions ?? shown,
         });

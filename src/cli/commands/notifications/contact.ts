@@ -207,7 +207,11 @@ function methodJson({
   lastTest: test,
 }: ContactMethod) {
   return {
-    ...{ id, kind, address, delay_seconds: delaySeconds, state },
+    id,
+    kind,
+    address,
+    delay_seconds: delaySeconds,
+    state,
     provider_state: snakeCase(providerState),
     last_test: test
       ? { time: iso(test.time), result: snakeCase(test.result), acknowledged: test.acknowledged }

@@ -49,7 +49,11 @@ function noticeJson({
   onCall,
 }: Notice) {
   return {
-    ...{ id, kind, summary, urgent, count },
+    id,
+    kind,
+    summary,
+    urgent,
+    count,
     time: iso(time),
     conversation_id: conversationId,
     title: title ?? null,

@@ -107,13 +107,12 @@ function addReadCommands(oncall: Command): void {
         session.output.print(
           [...lines, `${last} (${timeZone}).${then}`].map((line) => printable(line)).join('\n'),
           {
-            ...{
-              name: present.name,
-              time_zone: timeZone,
-              time: iso(time),
-              username: shift?.username ?? null,
-            },
-            ...{ shift: shiftJson(shift), next: shiftJson(next) },
+            name: present.name,
+            time_zone: timeZone,
+            time: iso(time),
+            username: shift?.username ?? null,
+            shift: shiftJson(shift),
+            next: shiftJson(next),
             usernames: shifts.map(({ username }) => username),
             shifts: shifts.map(shiftJson),
           },

@@ -149,7 +149,9 @@ function layerJson({ people, start, turnHours, restrictions, skipsUncovered, ...
 export function scheduleJson(schedule: Schedule): object {
   const { name, timeZone, owners, layers, teams, planned, nextHandoff, current, next, warnings } = schedule;
   return {
-    ...{ name, time_zone: timeZone, owners },
+    name,
+    time_zone: timeZone,
+    owners,
     layers: layers.map(layerJson),
     teams,
     planned: planned

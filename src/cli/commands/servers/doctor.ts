@@ -39,9 +39,16 @@ no errors, 1 if there are errors, and 2 if the configuration is invalid.
       const ok = errors === 0 && !(strict && warnings > 0);
       const summary = `Errors: ${errors}. Warnings: ${warnings}. Skipped: ${skipped}.`;
       new Output(globals).print([...findings.flatMap(linesOf), '', summary].join('\n'), {
-        ...{ ok, errors, warnings, skipped },
+        ok,
+        errors,
+        warnings,
+        skipped,
         findings: findings.map(({ check, level, code, message, advice = null, causedBy = null }) => ({
-          ...{ check, level, code, message, advice },
+          check,
+          level,
+          code,
+          message,
+          advice,
           caused_by: causedBy,
         })),
       });

@@ -84,7 +84,9 @@ async function list(
     });
     const folder = copies.folderOf(copy);
     output.incomplete(`${folder} has ${amount(messages, 'message')} that the cluster does not have.`, {
-      ...{ copy, folder, messages },
+      copy,
+      folder,
+      messages,
       ...behindJson(behind),
     });
   }
@@ -131,8 +133,15 @@ function describe(message: FoundMessage, files: readonly ShownFile[]): string {
 function toJson(copy: string, message: FoundMessage, files: readonly ShownFile[]): object {
   const { conversationId, conversation, seq, threadSeq, sender, createTime, text } = message;
   return {
-    ...{ copy, conversation_id: conversationId, conversation, seq, thread_seq: threadSeq || null },
-    ...{ sender: sender || null, create_time: iso(createTime), text, files },
+    copy,
+    conversation_id: conversationId,
+    conversation,
+    seq,
+    thread_seq: threadSeq || null,
+    sender: sender || null,
+    create_time: iso(createTime),
+    text,
+    files,
   };
 }
 

@@ -54,7 +54,11 @@ export async function runNodeDns(request: LocalConfigRequest, output: Output): P
     ...comments.map((line) => `; ${printable(line)}`),
   ];
   output.print(lines.join('\n'), {
-    ...{ zone, records: recordsJson(records), warnings, delegation: state, reason },
+    zone,
+    records: recordsJson(records),
+    warnings,
+    delegation: state,
+    reason,
     differences: differences.map((one) => ({
       ...one,
       create: recordsJson(one.create),

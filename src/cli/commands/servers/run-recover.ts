@@ -72,10 +72,17 @@ async function createRecovery(
   const service = isInstalled && process.getuid?.() === 0 ? await SystemService.find() : undefined;
   return new Recovery({
     withStore: async (staged, work) => withNodeStore(staged, process.env, work),
-    ...{ config: { ...config, cluster }, file, env, address, peerPort, from, withoutSessions: !sessions },
+    config: { ...config, cluster },
+    file,
+    env,
+    address,
+    peerPort,
+    from,
+    withoutSessions: !sessions,
     service: file.settings.node === undefined ? service?.ofNode(cluster.nodeId) : service,
     note: (line) => session.output.note(line),
-    ...{ salvage, allowSecondCluster },
+    salvage,
+    allowSecondCluster,
     show: (plan, survivors) => {
       const text = describePlan(plan, survivors).join('\n');
       // A program gets one object: the plan if it has not agreed, and otherwise the outcome.

@@ -20,7 +20,13 @@ export function accountRows(line: LineOf<'account'>): readonly NewEntry[] {
   const createTime = Date.parse(create_time);
   const state = deleting ? ('deleting' as const) : (line.state ?? ('active' as const));
   const account: AccountRecord = {
-    ...{ id, username, createTime, passwordHash, state, displayName, status },
+    id,
+    username,
+    createTime,
+    passwordHash,
+    state,
+    displayName,
+    status,
     role: line.guest ? 'guest' : 'member',
     silenced: line.silenced ?? false,
     picture: line.picture ?? '',

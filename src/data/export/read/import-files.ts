@@ -22,7 +22,12 @@ export class ImportedFiles {
     const { id, owner_id: ownerId, name, media: type, size, width = 0, height = 0 } = line;
     const createTime = Date.parse(line.create_time);
     const file = tables.file.at(id).with({
-      ...{ ownerId, name, type, size, width, height },
+      ownerId,
+      name,
+      type,
+      size,
+      width,
+      height,
       preview: line.preview ?? false,
       state: 'complete',
       keepsDetails: line.keeps_details ?? false,

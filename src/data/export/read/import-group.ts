@@ -47,7 +47,15 @@ export class ImportedGroup {
     this.head = { ...this.head, lastNumber: last_number };
     const { title, topic, handle, join, posting, adding, owners, moderators, newcomers } = line;
     const value = tables.group.encode({
-      ...{ title, topic, handle, join, posting, adding, owners, moderators, newcomers },
+      title,
+      topic,
+      handle,
+      join,
+      posting,
+      adding,
+      owners,
+      moderators,
+      newcomers,
       createTime: Date.parse(create_time),
       history: history === 'all' ? 'all' : 'sinceJoining',
       readersFrom: line.readers_from ?? 0,

@@ -160,7 +160,13 @@ class MattermostReader {
     const [team, name] = [keyIn(fields, 'team'), keyIn(fields, 'name')];
     const key = channelKey(team, name);
     this.channels.set(key, {
-      ...{ key, team, name, createTime: 0, creator: '', members: [], moderators: [] },
+      key,
+      team,
+      name,
+      createTime: 0,
+      creator: '',
+      members: [],
+      moderators: [],
       kind: textIn(fields, 'type') === 'O' ? 'public' : 'private',
       title: textIn(fields, 'display_name') || name,
       topic: [textIn(fields, 'header'), textIn(fields, 'purpose')].filter(Boolean).join(' · '),
@@ -198,7 +204,10 @@ class MattermostReader {
     if (word(fields.profile_image) !== '' || isFields(fields.custom_status)) this.sink.omit('profiles', name);
     if (word(fields.profile_image) !== '') this.sink.use(this.file(word(fields.profile_image)).path ?? '');
     this.people.push({
-      ...{ key, mail, names: [name, mail], mark: mail.toLowerCase() },
+      key,
+      mail,
+      names: [name, mail],
+      mark: mail.toLowerCase(),
       displayName: textIn(fields, 'display_name') || fullName || textIn(fields, 'nickname'),
       title: textIn(fields, 'position'),
       kind: isBot ? 'bot' : roles.includes('system_guest') ? 'guest' : 'member',

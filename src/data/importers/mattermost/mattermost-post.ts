@@ -23,7 +23,8 @@ export function unknownInPost(post: Fields): readonly string[] {
 function cardsOf(post: Fields): readonly Fields[] {
   const props = isFields(post.props) ? post.props : {};
   const ofApps = objects(props.app_bindings).map(({ label, description, bindings }) => ({
-    ...{ title: label, text: description },
+    title: label,
+    text: description,
     actions: objects(bindings).map((one) => ({ name: one.label })),
   }));
   // `card` is what the post shows in the sidebar.

@@ -189,7 +189,11 @@ function readChannel(entry: Fields, kind: SourceChannel['kind']): Listed {
   const about = ['topic', 'purpose'].map((field) => textIn(objectIn(entry, field), 'value'));
   const creator = textIn(entry, 'creator');
   const channel: SourceChannel = {
-    ...{ key, name, creator, title: name, moderators: [] },
+    key,
+    name,
+    creator,
+    title: name,
+    moderators: [],
     // Other programs that write this format put all channels into one list.
     kind: kind === 'public' && flagIn(entry, 'is_private') ? 'private' : kind,
     // Slack describes a chat by the names of its people.

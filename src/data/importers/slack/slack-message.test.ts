@@ -17,8 +17,14 @@ it.each([
 
 it('keeps the text and the attachments of a mail', () => {
   const mail = {
-    ...{ id: 'F1', mode: 'email', mimetype: 'text/html', name: 'Bill', subject: 'Bill', size: 9 },
-    ...{ from: [{ name: 'Ann', address: 'ann@example.org' }], plain_text: 'Pay <!channel>\r\nnow' },
+    id: 'F1',
+    mode: 'email',
+    mimetype: 'text/html',
+    name: 'Bill',
+    subject: 'Bill',
+    size: 9,
+    from: [{ name: 'Ann', address: 'ann@example.org' }],
+    plain_text: 'Pay <!channel>\r\nnow',
     attachments: [{ filename: 'bill.pdf', size: 7, url: 'https://files-origin.slack.com/b' }],
   };
   const { text, files } = readSlackMessage({ ts: '1.000001', text: '', files: [mail] }, around);

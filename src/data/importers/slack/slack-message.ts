@@ -191,7 +191,9 @@ function textOfMail(file: Fields): string {
 function filesOfMail(file: Fields): readonly Fields[] {
   if (file.mode !== 'email') return [file];
   const attached = objects(file.attachments).map(({ filename, url, size }, i) => ({
-    ...{ id: word(file.id) && `${word(file.id)} ${i}`, name: word(filename), url_private: word(url) },
+    id: word(file.id) && `${word(file.id)} ${i}`,
+    name: word(filename),
+    url_private: word(url),
     ...(typeof size === 'number' && { size }),
   }));
   const name = word(file.name) || 'mail';

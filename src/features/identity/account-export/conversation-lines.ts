@@ -36,7 +36,9 @@ export async function conversationLines(
     // A person who has left a group does not learn its current title.
     const named = access || !caller ? group?.record : undefined;
     const line = {
-      ...{ type: 'group', id, member: access !== undefined },
+      type: 'group',
+      id,
+      member: access !== undefined,
       ...(isEncrypted(id) && { encrypted: true }),
       ...(named && { title: named.title, handle: named.handle }),
       ...(access?.kind === 'group' && { role: access.member.role, read_seq: entry?.record.readSeq ?? 0 }),

@@ -100,14 +100,14 @@ export async function messageLines(
     }
     if (record.text === null && isWritten && kept.has(seq)) {
       addMessage({
-        ...{
-          type: 'message',
-          conversation_id: id,
-          seq,
-          sender: username,
-          create_time: isoTime(record.createTime),
-        },
-        ...{ ...shownText(id, kept.get(seq) ?? ''), deleted: true, ...(await earlierTexts(store, id, seq)) },
+        type: 'message',
+        conversation_id: id,
+        seq,
+        sender: username,
+        create_time: isoTime(record.createTime),
+        ...shownText(id, kept.get(seq) ?? ''),
+        deleted: true,
+        ...(await earlierTexts(store, id, seq)),
       });
     }
     // An administrator's file names other people's messages only by number.
@@ -151,7 +151,9 @@ function messageLine(
     return { type: 'event', ...common, event: event.kind, members, text: event.role ?? event.text };
   }
   return {
-    ...{ type: 'message', ...common, text },
+    type: 'message',
+    ...common,
+    text,
     ...(message.ciphertext !== undefined && { ciphertext: message.ciphertext }),
     ...(record.content?.type === 'urgent' && { urgent: record.content.mode }),
     ...(replyTo !== undefined && { reply_to: replyTo }),

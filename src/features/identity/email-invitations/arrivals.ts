@@ -177,13 +177,24 @@ export class Arrivals {
         if (claimed) tx.delete(tables.reset.at(accountId));
         else deleteInvitee(tx, current);
         putInvitee(tx, accountId, claimed && record, {
-          ...{ ...record, hasAccount: true, state: 'accepted', claimant, name: '', failure: '' },
-          ...{ updateTime: tx.now, dueTime: tx.now + verifyDelay },
+          ...record,
+          hasAccount: true,
+          state: 'accepted',
+          claimant,
+          name: '',
+          failure: '',
+          updateTime: tx.now,
+          dueTime: tx.now + verifyDelay,
         });
         tx.log(undefined, {
           action: claimed ? 'account.claim' : 'account.join',
-          ...{ actorId: accountId, actor: username, address: ip, subjectId: accountId, subject: username },
-          ...{ before: record.address, after: record.role },
+          actorId: accountId,
+          actor: username,
+          address: ip,
+          subjectId: accountId,
+          subject: username,
+          before: record.address,
+          after: record.role,
         });
         const order = { passwordHash, groups: record.groups };
         if (account) return orderFor(account, order);

@@ -239,7 +239,10 @@ function queueOne(
   const kept = resend && isSame && before.state !== 'known' ? before : undefined;
   const ownId = actor.kind === 'account' ? actor.accountId : '';
   putInvitee(tx, id, before, {
-    ...{ ...notInvited, ...common, address, hasAccount: account !== undefined },
+    ...notInvited,
+    ...common,
+    address,
+    hasAccount: account !== undefined,
     name: account ? '' : (cleanLabel(name, maxDisplayName) ?? kept?.name ?? ''),
     sponsorId: isSponsorKept ? before.sponsorId : ownId,
     role: account

@@ -22,7 +22,10 @@ export class FailureWatch implements Background {
 
   constructor(private readonly parts: Pick<Core, 'context'>) {
     this.job = new Job({
-      ...{ name: 'invitation_health', observer: parts.context.jobObserver, firstDelay: 0, cooldown: pause },
+      name: 'invitation_health',
+      observer: parts.context.jobObserver,
+      firstDelay: 0,
+      cooldown: pause,
       interval: (failures) => (failures > 0 ? pause : Infinity),
       run: async () => this.load(),
       onError: () => undefined,

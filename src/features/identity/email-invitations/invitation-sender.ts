@@ -126,7 +126,9 @@ export class InvitationSender {
     const { code, id: secret } = newSecretCode(random);
     const hasBegun = await this.replace(row, {
       secrets: [...record.secrets, secret].slice(-maxSecrets),
-      ...{ attempts: record.attempts + 1, expireTime: now() + days * day, dueTime: now() + attemptTimeout },
+      attempts: record.attempts + 1,
+      expireTime: now() + days * day,
+      dueTime: now() + attemptTimeout,
     });
     if (!hasBegun) return;
     const link = mailer.link(`invitation/${addressHash(record.address)}.${code}`);

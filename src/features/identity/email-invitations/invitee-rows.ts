@@ -20,9 +20,21 @@ export type InviteeRow = RowOf<typeof invitee>;
 export const nobody = '-';
 
 export const notInvited = {
-  ...{ name: '', hasAccount: true, sponsorId: '', role: 'member', state: 'known', updateTime: 0 },
-  ...{ inviter: '', language: 'en', groups: [], secrets: [], expireTime: 0, attempts: 0, dueTime: 0 },
-  ...{ failure: '', claimant: '' },
+  name: '',
+  hasAccount: true,
+  sponsorId: '',
+  role: 'member',
+  state: 'known',
+  updateTime: 0,
+  inviter: '',
+  language: 'en',
+  groups: [],
+  secrets: [],
+  expireTime: 0,
+  attempts: 0,
+  dueTime: 0,
+  failure: '',
+  claimant: '',
 } as const satisfies Omit<InviteeRecord, 'address'>;
 
 /** Addresses that differ only in case are the same. */

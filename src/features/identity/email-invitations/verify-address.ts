@@ -20,8 +20,15 @@ export async function verifyAddress({ store, now, random }: ChatContext, account
   await transact(store, async (tx) => {
     if (profile?.record.state !== 'active' || (await tx.readRow(mailTables.box.at(accountId)))) return;
     tx.put(mailTables.box.at(accountId), {
-      ...{ address, language, withText: false, secret: newMailSecret(random) },
-      ...{ isThere: true, awayTime: now(), toldTime: 0, failures: 0, retryTime: 0 },
+      address,
+      language,
+      withText: false,
+      secret: newMailSecret(random),
+      isThere: true,
+      awayTime: now(),
+      toldTime: 0,
+      failures: 0,
+      retryTime: 0,
     });
   });
   await transact(store, async (tx) => {

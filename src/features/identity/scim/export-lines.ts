@@ -15,7 +15,9 @@ const optional = text.optional();
 const attributes = z
   .looseObject({
     userName: text.min(1),
-    ...{ externalId: optional, displayName: optional, title: optional },
+    externalId: optional,
+    displayName: optional,
+    title: optional,
     name: z.record(z.string(), text).optional(),
     emails: z
       .array(z.looseObject({ value: optional, type: optional }))
@@ -83,16 +85,25 @@ export const scimGroupLines = section({
     for await (const { parts, record } of reader.rows(scimTables.group.range()))
       yield {
         type: 'scim_group' as const,
-        ...{ id: parts[0], display_name: record.displayName, external_id: record.externalId },
-        ...{ members: [...record.members], team: record.team, owns_team: record.ownsTeam },
-        ...{ create_time: isoTime(record.createTime), update_time: isoTime(record.updateTime) },
+        id: parts[0],
+        display_name: record.displayName,
+        external_id: record.externalId,
+        members: [...record.members],
+        team: record.team,
+        owns_team: record.ownsTeam,
+        create_time: isoTime(record.createTime),
+        update_time: isoTime(record.updateTime),
       };
   },
   toRows: (line) => [
     scimTables.group.at(line.id).with({
-      ...{ displayName: line.display_name, externalId: line.external_id, members: line.members },
-      ...{ team: line.team, ownsTeam: line.owns_team },
-      ...{ createTime: Date.parse(line.create_time), updateTime: Date.parse(line.update_time) },
+      displayName: line.display_name,
+      externalId: line.external_id,
+      members: line.members,
+      team: line.team,
+      ownsTeam: line.owns_team,
+      createTime: Date.parse(line.create_time),
+      updateTime: Date.parse(line.update_time),
     }),
     groupNameRow(line.display_name).with({ id: line.id }),
     groupTeamRow(line.team).with({ id: line.id }),

@@ -165,9 +165,13 @@ export class ScimGroups implements Collection<GroupAttributes> {
         if (before && !holder) tx.delete(groupNameRow(before.displayName));
         if (before && before.team !== name) tx.delete(groupTeamRow(before.team));
         const record: GroupRecord = {
-          ...{ displayName, externalId, members: members.map(([accountId]) => accountId) },
-          ...{ team: name, ownsTeam: !team || (before?.team === name && before.ownsTeam) },
-          ...{ createTime: before?.createTime ?? tx.now, updateTime: tx.now },
+          displayName,
+          externalId,
+          members: members.map(([accountId]) => accountId),
+          team: name,
+          ownsTeam: !team || (before?.team === name && before.ownsTeam),
+          createTime: before?.createTime ?? tx.now,
+          updateTime: tx.now,
         };
         tx.put(scimTables.group.at(id), record);
         tx.put(groupNameRow(displayName), { id });

@@ -124,7 +124,8 @@ export const signInRoutes: Routes<Services> = [
           label,
           createTime,
         })),
-        ...{ hasPassword, mayUsePassword: mayHavePassword },
+        hasPassword,
+        mayUsePassword: mayHavePassword,
       };
     },
   ),

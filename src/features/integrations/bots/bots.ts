@@ -185,8 +185,13 @@ export class Bots {
     const id = wish.command === '' ? Buffer.from(random(6)).toString('hex') : `/${wish.command}`;
     if (rows.some((row) => row.parts[1] === id)) throw new ChatError(botReasons.HOOK_COMMAND_TAKEN);
     const record: HookRecord = {
-      ...{ ...wish, ...freshHook, accountId: bot.accountId, secret: random(32), createTime: now() },
-      ...{ seq: access.head.seq, change: access.head.deletions },
+      ...wish,
+      ...freshHook,
+      accountId: bot.accountId,
+      secret: random(32),
+      createTime: now(),
+      seq: access.head.seq,
+      change: access.head.deletions,
     };
     await Promise.all([
       this.parts.log.write(caller, 'hook', groupId, bot, hookName(wish)),

@@ -171,8 +171,16 @@ function botRows(bot: BotField, account: AccountRecord): readonly NewEntry[] {
     rows.push(interactionTables.commands.at(accountId).with({ commands: commands ?? [], sharedCommands }));
   for (const { id, with_bots: withBots, secret, create_time, last_number: lastNumber, ...hook } of hooks) {
     const record = {
-      ...{ ...hook, accountId, withBots, lastNumber, failTime: 0, retryTime: 0, botRun: 0, botTime: 0 },
-      ...{ secret: Buffer.from(secret, 'base64url'), createTime: Date.parse(create_time) },
+      ...hook,
+      accountId,
+      withBots,
+      lastNumber,
+      failTime: 0,
+      retryTime: 0,
+      botRun: 0,
+      botTime: 0,
+      secret: Buffer.from(secret, 'base64url'),
+      createTime: Date.parse(create_time),
     };
     rows.push(botTables.hook.at(groupId, id).with(record));
   }

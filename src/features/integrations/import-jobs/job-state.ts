@@ -24,8 +24,17 @@ export function viewOf(record: JobRecord, now: Time): ImportJob {
   const isSilent = now - record.seenTime > jobTimes.silence;
   const isOver = state === 'done' || state === 'failed' || state === 'canceled';
   return {
-    ...{ id, fileName, size, receivedBytes, node, step, percent },
-    ...{ failure, failureDetail, reportVersion, createTime },
+    id,
+    fileName,
+    size,
+    receivedBytes,
+    node,
+    step,
+    percent,
+    failure,
+    failureDetail,
+    reportVersion,
+    createTime,
     state: isSilent && !isOver ? 'interrupted' : state,
     started: record.started || state === 'importing',
     hasFile: record.file !== '' && state !== 'uploading' && !isSilent,

@@ -93,7 +93,9 @@ export class ImportedMembers {
       }
       if (!isStranger(row)) return [];
       const joining = (entry: GroupEntryRecord) => ({
-        ...{ ...entry, joined: true, readSeq: Math.max(entry.readSeq, readSeq) },
+        ...entry,
+        joined: true,
+        readSeq: Math.max(entry.readSeq, readSeq),
         turn: Math.max(entry.turn, row?.turn ?? 0) + 1,
       });
       return [newcomerOf(one, await this.changeEntry(one, groupId, joining))];

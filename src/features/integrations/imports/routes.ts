@@ -31,7 +31,10 @@ export const importRoutes: Routes<{ readonly imports: ImportStore }> = [
   unary(method.importGroup, 'change', admin, async (call, request, actor) => {
     const { title, topic, handle, archived } = request;
     await call.chat.imports.as(actor).group({
-      ...{ title, topic, handle, archived },
+      title,
+      topic,
+      handle,
+      archived,
       place: decodePlace(request.place),
       createTime: decodeTime(request.createTime),
       creator: decodeAccount(request.creator),
@@ -42,7 +45,10 @@ export const importRoutes: Routes<{ readonly imports: ImportStore }> = [
   unary(method.importFile, 'long', { ...admin, bulk: true }, async (call, request, actor) => {
     const { source, key, name, data } = request;
     return call.chat.imports.as(actor).file({
-      ...{ source, key, name, data },
+      source,
+      key,
+      name,
+      data,
       owner: decodeAccount(request.owner),
       size: Number(request.size),
       offset: Number(request.offset),
@@ -77,7 +83,9 @@ export const importRoutes: Routes<{ readonly imports: ImportStore }> = [
   unary(method.importChanges, 'long', admin, async (call, request, actor) => {
     const { reactions, text, validateOnly, fileId, fileName } = request;
     return call.chat.imports.as(actor).changes({
-      ...{ reactions, text, validateOnly },
+      reactions,
+      text,
+      validateOnly,
       place: decodePlace(request.place),
       seq: Number(request.seq),
       people: request.people.map(decodeAccount),
@@ -89,7 +97,11 @@ export const importRoutes: Routes<{ readonly imports: ImportStore }> = [
   unary(method.importMembers, 'long', admin, async (call, request, actor) => {
     const { finish, open, archive, validateOnly, only } = request;
     return call.chat.imports.as(actor).members({
-      ...{ finish, open, archive, validateOnly, only },
+      finish,
+      open,
+      archive,
+      validateOnly,
+      only,
       place: decodePlace(request.place),
       members: request.members.map(({ account, moderator }) => ({ ...decodeAccount(account), moderator })),
       ownSeq: Number(request.ownSeq),

@@ -15,9 +15,13 @@ export function quietHoursInAccountFile({ store, now }: ChatContext): AccountFil
       const { timeZone, askedUntil, people, words, mentions, conversationIds, conversationHours } = record;
       const names = await namesOf(store, people);
       const line = {
-        ...{ type: 'quiet_hours', time_zone: timeZone, hours: decodeHours(record.hours) },
+        type: 'quiet_hours',
+        time_zone: timeZone,
+        hours: decodeHours(record.hours),
         ...(askedUntil > now() && { until: isoTime(askedUntil) }),
-        ...{ people: names.map(({ username }) => username), words, mentions },
+        people: names.map(({ username }) => username),
+        words,
+        mentions,
         ...(record.urgent && { urgent: true }),
         ...(record.escalations === false && { escalations: false }),
         conversations: conversationIds.map((id, i) => ({

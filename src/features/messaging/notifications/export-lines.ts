@@ -51,10 +51,13 @@ export const quietField = accountField({
     if (!record) return undefined;
     const { timeZone, askedFrom, askedUntil, endedFrom, endedUntil, people, words, mentions } = record;
     return {
-      ...{ time_zone: timeZone, hours: hoursOf(record.hours) },
+      time_zone: timeZone,
+      hours: hoursOf(record.hours),
       ...(askedUntil > 0 && { asked: { from: isoTime(askedFrom), until: isoTime(askedUntil) } }),
       ...(endedUntil > 0 && { ended: { from: isoTime(endedFrom), until: isoTime(endedUntil) } }),
-      ...{ people: [...people], words: [...words], mentions },
+      people: [...people],
+      words: [...words],
+      mentions,
       ...(record.urgent === true && { urgent: true as const }),
       ...(record.escalations === false && { escalations: false as const }),
       conversations: record.conversationIds.map((id, i) => ({
@@ -67,8 +70,10 @@ export const quietField = accountField({
     quietTables.quiet.at(id).with({
       ...others,
       timeZone,
-      ...{ askedFrom: timeOf(asked?.from), askedUntil: timeOf(asked?.until) },
-      ...{ endedFrom: timeOf(ended?.from), endedUntil: timeOf(ended?.until) },
+      askedFrom: timeOf(asked?.from),
+      askedUntil: timeOf(asked?.until),
+      endedFrom: timeOf(ended?.from),
+      endedUntil: timeOf(ended?.until),
       conversationIds: conversations.map((one) => one.id),
       conversationHours: conversations.map((one) => one.hours),
     }),

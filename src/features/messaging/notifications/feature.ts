@@ -66,11 +66,14 @@ export const notificationsFeature = defineFeature({
         mailer,
         pushServices && new PushJob({ ...parts, push, pushServices, alerts: new AlertMaker(parts) }),
         new MailJob({
-          ...{ context, isMyTurn, isInUse, mailer, digests: new DigestMaker(parts) },
-          ...{
-            patience: options.mail?.patience ?? defaultAwayHours * 3_600_000,
-            interval: options.mail?.interval,
-          },
+          context,
+          isMyTurn,
+          isInUse,
+          mailer,
+          digests: new DigestMaker(parts),
+
+          patience: options.mail?.patience ?? defaultAwayHours * 3_600_000,
+          interval: options.mail?.interval,
         }),
         outbox,
         securityNotices.timers,

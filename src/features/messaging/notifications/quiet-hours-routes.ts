@@ -19,12 +19,17 @@ export const quietHoursRoutes: Routes<{ readonly quiet: QuietStore }> = [
     async (call, request, caller) => {
       const { timeZone, week, quietUntil, endQuiet, mentions, conversations } = request;
       const changed = await call.chat.quiet.update(caller, {
-        ...{ timeZone, hours: week && hoursOf(week), mentions, end: endQuiet },
+        timeZone,
+        hours: week && hoursOf(week),
+        mentions,
+        end: endQuiet,
         urgent: request.urgent,
         escalations: request.escalations,
         until: quietUntil && timestampMs(quietUntil),
-        ...{ addPeople: request.addUsernames, removePeople: request.removeUsernames },
-        ...{ addWords: request.addWords, removeWords: request.removeWords },
+        addPeople: request.addUsernames,
+        removePeople: request.removeUsernames,
+        addWords: request.addWords,
+        removeWords: request.removeWords,
         conversations: conversations.map(({ conversationId, week: own }) => {
           return { conversationId, hours: own && hoursOf(own) };
         }),

@@ -52,13 +52,19 @@ export const scheduledLines = accountLines({
   toRows(line) {
     const { account_id: accountId, id, text, title, state, refusal } = line;
     const record = {
-      ...{ conversationId: line.conversation_id, peerId: line.peer_id ?? '', text, title, state, refusal },
-      ...{
-        sendTime: Math.max(0, Date.parse(line.send_time)),
-        replyTo: line.reply_to,
-        threadSeq: line.thread,
-      },
-      ...{ alsoToGroup: line.also_to_group, knownSeq: line.known_seq, ticket: '' },
+      conversationId: line.conversation_id,
+      peerId: line.peer_id ?? '',
+      text,
+      title,
+      state,
+      refusal,
+
+      sendTime: Math.max(0, Date.parse(line.send_time)),
+      replyTo: line.reply_to,
+      threadSeq: line.thread,
+      alsoToGroup: line.also_to_group,
+      knownSeq: line.known_seq,
+      ticket: '',
     };
     return [
       scheduledTables.message.at(accountId, id).with(record),

@@ -12,7 +12,10 @@ export const scheduledMessageRoutes: Routes<{ readonly scheduled: ScheduledStore
     const { id, text, alsoToGroup, title } = request;
     call.limits.send(caller, Buffer.byteLength(text));
     const message = await call.chat.scheduled.schedule(caller, {
-      ...{ id, text, alsoToGroup, title },
+      id,
+      text,
+      alsoToGroup,
+      title,
       target: decodeTarget(request.target),
       sendTime: decodeTime(request.sendTime),
       replyTo: decodeSeq(request.replyToSeq),

@@ -129,7 +129,12 @@ export class ScheduledJob implements Background {
     const { conversationId, peerId, text, replyTo, threadSeq, alsoToGroup, title, knownSeq } = record;
     try {
       await this.core.messages.send(caller, {
-        ...{ target: { conversationId }, text, replyTo, threadSeq, alsoToGroup, title },
+        target: { conversationId },
+        text,
+        replyTo,
+        threadSeq,
+        alsoToGroup,
+        title,
         ...(peerId !== '' && { peerId }),
         clientMessageId: clientMessageIdOf(id),
         knownSeq: knownSeq ?? 0,
@@ -150,7 +155,8 @@ export class ScheduledJob implements Background {
     const account = (await findAccount(this.core.context.store, folded))?.record;
     if (account?.id !== accountId) return undefined;
     return {
-      ...{ accountId, sessionId: '' },
+      accountId,
+      sessionId: '',
       ...(account.silenced && { silenced: true }),
       ...(account.role === 'guest' && { guest: true }),
     };

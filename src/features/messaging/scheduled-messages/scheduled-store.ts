@@ -158,7 +158,14 @@ export class ScheduledStore {
     // A newer node may have stored a reason that this one does not know.
     const error = state === 'refused' && new ChatError(knownReasons.get(record.refusal) ?? 'INTERNAL');
     return {
-      ...{ id, conversationId, text, sendTime, replyTo, threadSeq, alsoToGroup, title },
+      id,
+      conversationId,
+      text,
+      sendTime,
+      replyTo,
+      threadSeq,
+      alsoToGroup,
+      title,
       username: peer?.record.username ?? '',
       sending: state === 'sending',
       ...(error && { refusal: { reason: error.reason, message: error.message } }),

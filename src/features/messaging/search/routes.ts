@@ -22,17 +22,15 @@ export const searchRoutes: Routes<Services> = [
       const since = request.since && timestampMs(request.since);
       const until = request.until && timestampMs(request.until);
       const { hits, nextPageToken, isCut, missingBefore } = await call.chat.search.find(caller, {
-        ...{
-          query,
-          pageSize,
-          pageToken,
-          conversationId,
-          since,
-          until,
-          bestFirst,
-          includeUnjoined,
-          wordForms,
-        },
+        query,
+        pageSize,
+        pageToken,
+        conversationId,
+        since,
+        until,
+        bestFirst,
+        includeUnjoined,
+        wordForms,
       });
       return {
         hits: hits.map((hit) => ({

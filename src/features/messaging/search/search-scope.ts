@@ -79,7 +79,11 @@ export class SearchScope {
         ...conditionsOf(matcher),
         conversations: searched
           .map(({ id, last, lastTime, changes, readable }, i) => ({
-            ...{ id, last, lastTime, changes, readable },
+            id,
+            last,
+            lastTime,
+            changes,
+            readable,
             senders: numbers?.[i],
             excludedSenders: excludedNumbers?.[i],
           }))

@@ -57,14 +57,18 @@ export class ContactMethods {
       methods: methods.map((method) => {
         const { id, kind, address, delaySeconds, lastTest } = method;
         return {
-          ...{ id, kind, address, delaySeconds },
+          id,
+          kind,
+          address,
+          delaySeconds,
           state: providers.kinds.includes(kind) ? this.stateOf(method) : 'unavailable',
           providerState: providerStates.get(kind) ?? 'notConfigured',
           ...(lastTest && !hasMoved(method, providers.ntfyUrl) && { lastTest }),
         };
       }),
       kinds: providers.kinds,
-      ...{ withText, language },
+      withText,
+      language,
       textAllowed: (await readPagingSettings(context.store)).withText,
       phoneNumber: providers.phoneNumber ?? '',
       ntfyUrl: providers.ntfyUrl ?? '',

@@ -35,17 +35,23 @@ export const contactsField = accountField({
     const record = rows.one(contactTables.contacts);
     if (!record) return undefined;
     const methods = record.methods.map(({ id, kind, address, delaySeconds, state }) => ({
-      ...{ id, kind, address },
-      ...{ delay_seconds: delaySeconds, state },
+      id,
+      kind,
+      address,
+      delay_seconds: delaySeconds,
+      state,
     }));
     return { with_text: record.withText, language: record.language, methods };
   },
   toRows: ({ with_text: withText, language, methods }, { id }) => [
     contactTables.contacts.at(id).with({
-      ...{ withText, language },
+      withText,
+      language,
       methods: methods.map(({ delay_seconds: delaySeconds, ...one }) => ({
         ...one,
-        ...{ delaySeconds, code: null, lastTest: null },
+        delaySeconds,
+        code: null,
+        lastTest: null,
       })),
     }),
   ],

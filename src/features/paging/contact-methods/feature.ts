@@ -50,7 +50,10 @@ export const contactMethodsFeature = defineFeature({
     const sender = new ContactSender({ context, providers, budget, health, notices });
     const dependencies = {
       ...parts,
-      ...{ providers, storedProviders, sender, health },
+      providers,
+      storedProviders,
+      sender,
+      health,
       budget,
       tokens: new ContactTokens(context),
       rows: new LadderRows(context, sender),

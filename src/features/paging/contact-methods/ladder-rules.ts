@@ -81,8 +81,15 @@ export function sendingRung(
 ): Rung {
   const { send = 0, failures = 0, reference = '', earlier = [] } = rungOf(ladder, id) ?? {};
   return {
-    ...{ methodId: id, kind, state: 'sending', send: send + 1, time: now, attempt: ladder.attempt },
-    ...{ failures, nextTime: now + sendTimeout, reference },
+    methodId: id,
+    kind,
+    state: 'sending',
+    send: send + 1,
+    time: now,
+    attempt: ladder.attempt,
+    failures,
+    nextTime: now + sendTimeout,
+    reference,
     earlier: planned === undefined ? earlier : [...earlier.slice(-maxEarlier), planned],
   };
 }

@@ -188,7 +188,9 @@ export class ProviderHealth {
         const isLimited = isPhone(kind) && sentCount >= workspaceLimit(settings, kind);
         const isConfigured = providers.kinds.includes(kind);
         return {
-          ...{ kind, peopleCount, sentCount },
+          kind,
+          peopleCount,
+          sentCount,
           state: isConfigured
             ? (problemOf(failure, now) ?? (isLimited ? 'limited' : 'ready'))
             : 'notConfigured',

@@ -152,8 +152,11 @@ export const contactTables = {
       ownOnly: true,
       lines: ({ record }) =>
         record.methods.map(({ kind, address, delaySeconds, state }) => ({
-          ...{ type: 'contact_method', kind, address },
-          ...{ delay_seconds: delaySeconds, state },
+          type: 'contact_method',
+          kind,
+          address,
+          delay_seconds: delaySeconds,
+          state,
         })),
     },
   }),

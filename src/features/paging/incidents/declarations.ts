@@ -193,9 +193,20 @@ function putFirstRows(
 ): void {
   const state = { severity, status: 'investigating', lead: founder } as const;
   rows.put(incident.at(id), {
-    ...{ ...state, declareTime: time, changeTime: time, resolveTime: 0, resolveSeq: 0 },
-    ...{ updateSeq: 0, updateTime: time, intervalSeconds: updateIntervals.initial, announcementId: '' },
-    ...{ entryCount: 1, lastNumber: 2, requests: [], pageTime: 0, answerTime: 0 },
+    ...state,
+    declareTime: time,
+    changeTime: time,
+    resolveTime: 0,
+    resolveSeq: 0,
+    updateSeq: 0,
+    updateTime: time,
+    intervalSeconds: updateIntervals.initial,
+    announcementId: '',
+    entryCount: 1,
+    lastNumber: 2,
+    requests: [],
+    pageTime: 0,
+    answerTime: 0,
   });
   rows.put(change.at(id, 1), { ...state, time, by: founder });
   if (alert)

@@ -29,8 +29,12 @@ const schema = z.strictObject({
   changes: z.tuple([declaration], declaration.partial({ severity: true, status: true, lead: true })),
   messages: z.array(
     z.strictObject({
-      ...{ seq, time: laterTime, by: member },
-      ...{ update: z.boolean(), timeline: z.boolean(), follow_up: z.boolean() },
+      seq,
+      time: laterTime,
+      by: member,
+      update: z.boolean(),
+      timeline: z.boolean(),
+      follow_up: z.boolean(),
     }),
   ),
   alerts: z
@@ -73,29 +77,38 @@ async function* readLines(reader: RowReader): AsyncGenerator<IncidentLine> {
     if (!own || head?.record.closed !== false) continue;
     const { updateSeq, updateTime, intervalSeconds, announcementId, pageTime, answerTime } = own.record;
     const changes = (await all(reader.rows(change.range(id)))).map(({ record }) => ({
-      ...{ time: isoTime(record.time), by: record.by },
+      time: isoTime(record.time),
+      by: record.by,
       ...(record.severity && { severity: record.severity }),
       ...(record.status && { status: record.status }),
       ...(record.lead > 0 && { lead: record.lead }),
     }));
     const marks = await all(reader.rows(mark.range(id)));
     yield {
-      ...{ type: 'incident', group_id: id },
-      ...{ update_time: isoTime(updateTime), update_interval_seconds: intervalSeconds },
+      type: 'incident',
+      group_id: id,
+      update_time: isoTime(updateTime),
+      update_interval_seconds: intervalSeconds,
       ...(updateSeq === 0 && marks.some(({ record }) => record.update) && { updates_outdated: true }),
       ...(announcementId !== '' && { announcement_id: announcementId }),
       ...(pageTime > 0 && { first_page_time: isoTime(pageTime) }),
       ...(answerTime > 0 && { first_answer_time: isoTime(answerTime) }),
       changes: changes as IncidentLine['changes'],
       messages: marks.map(({ parts, record }) => ({
-        ...{ seq: parts[1], time: isoTime(record.time), by: record.by },
-        ...{ update: record.update, timeline: record.timeline, follow_up: record.followUp },
+        seq: parts[1],
+        time: isoTime(record.time),
+        by: record.by,
+        update: record.update,
+        timeline: record.timeline,
+        follow_up: record.followUp,
       })),
       alerts: (await all(reader.rows(attached.range(id))))
         .sort((a, b) => a.record.number - b.record.number)
         .map(({ parts, record }) => ({
-          ...{ conversation_id: parts[1], seq: parts[2] },
-          ...{ time: isoTime(record.time), by: record.by },
+          conversation_id: parts[1],
+          seq: parts[2],
+          time: isoTime(record.time),
+          by: record.by,
         })),
     };
   }
@@ -106,7 +119,10 @@ function toRows(line: IncidentLine): readonly NewEntry[] {
   const declareTime = Date.parse(changes[0].time);
   const latest = changes.reduce<IncidentLine['changes'][0]>(
     (before, { severity = before.severity, status = before.status, lead = before.lead, ...rest }) => ({
-      ...{ ...rest, severity, status, lead },
+      ...rest,
+      severity,
+      status,
+      lead,
     }),
     changes[0],
   );
@@ -114,20 +130,24 @@ function toRows(line: IncidentLine): readonly NewEntry[] {
   const resolution = isResolved ? changes.findLast(({ status }) => status) : undefined;
   return [
     incident.at(id).with({
-      ...{ severity: latest.severity, status: latest.status, lead: latest.lead },
-      ...{ declareTime, changeTime: Date.parse(latest.time) },
+      severity: latest.severity,
+      status: latest.status,
+      lead: latest.lead,
+      declareTime,
+      changeTime: Date.parse(latest.time),
       // No imported page rings.
-      ...{ resolveTime: resolution ? Date.parse(resolution.time) : 0, resolveSeq: 0 },
+      resolveTime: resolution ? Date.parse(resolution.time) : 0,
+      resolveSeq: 0,
       updateSeq: line.updates_outdated ? 0 : (messages.findLast(({ update }) => update)?.seq ?? 0),
       updateTime: Date.parse(line.update_time),
       pageTime: line.first_page_time ? Date.parse(line.first_page_time) : 0,
       answerTime: line.first_answer_time ? Date.parse(line.first_answer_time) : 0,
-      ...{ intervalSeconds: line.update_interval_seconds, announcementId: line.announcement_id ?? '' },
-      ...{
-        entryCount: changes.length + messages.length,
-        lastNumber: changes.length + alerts.length,
-        requests: [],
-      },
+      intervalSeconds: line.update_interval_seconds,
+      announcementId: line.announcement_id ?? '',
+
+      entryCount: changes.length + messages.length,
+      lastNumber: changes.length + alerts.length,
+      requests: [],
     }),
     ...changes.map(({ by, severity, status, lead = 0, ...one }, i) =>
       change

@@ -108,7 +108,10 @@ export class IncidentTimeline {
         const first = message?.content?.type === 'urgent' ? firstAcknowledgement(message.content) : {};
         const { acknowledgeTime = first.acknowledgeTime, resolveTime } = history?.record ?? {};
         return {
-          ...{ type: 'alert', time, by: nameOf(by), acknowledgedBy: first.acknowledgedBy ?? '' },
+          type: 'alert',
+          time,
+          by: nameOf(by),
+          acknowledgedBy: first.acknowledgedBy ?? '',
           ...(message && { message }),
           ...(acknowledgeTime && { acknowledgeTime }),
           ...(resolveTime && { resolveTime }),
@@ -149,7 +152,10 @@ function changeSource({ parts: [, number], record }: RowOf<typeof change>): Sour
     position: [time, ranks.change, number],
     people: [by, lead],
     show: ({ nameOf }) => ({
-      ...{ type: 'change', time, by: nameOf(by), declared: number === 1 },
+      type: 'change',
+      time,
+      by: nameOf(by),
+      declared: number === 1,
       ...(severity && { severity }),
       ...(status && { status }),
       ...(lead > 0 && { lead: nameOf(lead) }),

@@ -40,7 +40,10 @@ export const incidentRoutes: Routes<Services> = [
     const { title, usernames, clientRequestId, conversationId, severity, visibility, alert } = request;
     call.limits.send(caller, 0);
     return call.chat.declarations.declare(caller, {
-      ...{ title, usernames, clientRequestId, conversationId },
+      title,
+      usernames,
+      clientRequestId,
+      conversationId,
       ...(severity && { severity: decodeName(IncidentSeveritySchema, severity) }),
       ...(visibility && { visibility: decodeName(IncidentVisibilitySchema, visibility) }),
       ...(alert && { alert: decodeAlert(alert) }),
@@ -52,7 +55,9 @@ export const incidentRoutes: Routes<Services> = [
     const { updateIntervalSeconds, announcementConversationId } = request;
     call.limits.send(caller, 0);
     const incident = await call.chat.incidentChanges.change(caller, {
-      ...{ conversationId, clientRequestId, lead },
+      conversationId,
+      clientRequestId,
+      lead,
       ...(severity && { severity: decodeName(IncidentSeveritySchema, severity) }),
       ...(status && { status: decodeName(IncidentStatusSchema, status) }),
       ...(updateSeq > 0n && { updateSeq: decodeSeq(updateSeq) }),

@@ -172,14 +172,12 @@ export class AlertWindows {
   private async show(channel: Channel, id: string, record: WindowRecord): Promise<MaintenanceWindow> {
     const { startTime, endTime, reason } = record;
     return {
-      ...{
-        id,
-        conversationId: channel.access.id,
-        channelTitle: channel.group.title,
-        startTime,
-        endTime,
-        reason,
-      },
+      id,
+      conversationId: channel.access.id,
+      channelTitle: channel.group.title,
+      startTime,
+      endTime,
+      reason,
       source: await this.sourceOf(record),
       creator: await this.usernameOf(record.creatorId),
       active: isActive(record, this.parts.context.now()),

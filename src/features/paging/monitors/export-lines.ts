@@ -116,19 +116,26 @@ async function* readLines(reader: RowReader): AsyncGenerator<MonitorLine> {
 function rowOf(line: MonitorLine): NewEntry {
   if (line.type === 'maintenance_window')
     return alertTables.window.at(line.group_id, line.window_id).with({
-      ...{
-        sourceKind: line.source_kind,
-        sourceId: line.source_id,
-        reason: line.reason,
-        creatorId: line.creator_id,
-      },
-      ...{ startTime: Date.parse(line.start_time), endTime: Date.parse(line.end_time) },
+      sourceKind: line.source_kind,
+      sourceId: line.source_id,
+      reason: line.reason,
+      creatorId: line.creator_id,
+      startTime: Date.parse(line.start_time),
+      endTime: Date.parse(line.end_time),
     });
   return monitorTables.heartbeat.at(line.monitor_id).with({
-    ...{ ...noOutage, groupId: line.group_id, botId: line.bot_id, name: line.name, state: line.state },
-    ...{ periodSeconds: line.period_seconds, graceSeconds: line.grace_seconds, secretHash: line.secret_hash },
+    ...noOutage,
+    groupId: line.group_id,
+    botId: line.bot_id,
+    name: line.name,
+    state: line.state,
+    periodSeconds: line.period_seconds,
+    graceSeconds: line.grace_seconds,
+    secretHash: line.secret_hash,
     lastCallTime: line.last_call_time === null ? 0 : Date.parse(line.last_call_time),
-    ...{ expectTime: Date.parse(line.expect_time), excuses: 0, outages: 0 },
+    expectTime: Date.parse(line.expect_time),
+    excuses: 0,
+    outages: 0,
     cron: line.cron ?? '',
     timeZone: line.time_zone ?? '',
     startTime: 0,

@@ -259,14 +259,12 @@ export class Heartbeats {
       const maintenanceEndTime = coveredUntil(own, { botId, monitorId: id }, context.now());
       const deadline = deadlineOf(monitor);
       shown.push({
-        ...{
-          id,
-          conversationId: groupId,
-          channelTitle: channel.group.title,
-          name,
-          periodSeconds,
-          graceSeconds,
-        },
+        id,
+        conversationId: groupId,
+        channelTitle: channel.group.title,
+        name,
+        periodSeconds,
+        graceSeconds,
         state: stateOf(monitor, context.now()),
         failed: isDown(monitor) && monitor.cause === 'failed',
         excusedCount: monitor.excuses,

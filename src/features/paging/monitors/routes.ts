@@ -78,8 +78,13 @@ export const monitorRoutes: Routes<{ readonly heartbeats: Heartbeats; readonly a
       const window = await call.chat.alertWindows.start(
         { ...caller, address: call.address },
         {
-          ...{ conversationId, id, durationSeconds, reason, source: { kind, id: source.id } },
-          ...{ startTime: startTime && timestampMs(startTime), endTime: endTime && timestampMs(endTime) },
+          conversationId,
+          id,
+          durationSeconds,
+          reason,
+          source: { kind, id: source.id },
+          startTime: startTime && timestampMs(startTime),
+          endTime: endTime && timestampMs(endTime),
         },
       );
       return { window };

@@ -54,8 +54,20 @@ export function withEvent(before: NoticeRecord | undefined, event: NoticeEvent, 
   const id = hashOf(event.id);
   if (before?.ids.includes(id)) return before;
   return {
-    ...{ dismissed: 0, push: 0, email: 0, pushTime: 0, emailTime: 0, ...before },
-    ...{ kind, conversationId, step, seq, time, schedule, personId, startTime },
+    dismissed: 0,
+    push: 0,
+    email: 0,
+    pushTime: 0,
+    emailTime: 0,
+    ...before,
+    kind,
+    conversationId,
+    step,
+    seq,
+    time,
+    schedule,
+    personId,
+    startTime,
     ids: [...(before?.ids ?? []), id].slice(-maxIds),
     total: (before?.total ?? 0) + 1,
   };

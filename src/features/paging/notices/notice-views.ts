@@ -31,7 +31,12 @@ export class NoticeViews {
     const summary = isAboutReader ? serverMessages.en.t('notice.youUnreachable') : summaryOf(kind, count);
     return {
       id: `${subjectOf(row)}-${total}`,
-      ...{ kind, summary, urgent: isUrgentKind(kind), count, time, conversationId },
+      kind,
+      summary,
+      urgent: isUrgentKind(kind),
+      count,
+      time,
+      conversationId,
       isMember: messages !== undefined,
       ...(group && knowsTitle && row.schedule === '' && { title: group.record.title }),
       ...(step > 0 && { step }),

@@ -45,7 +45,9 @@ export const onCallFeature = defineFeature({
     const schedules = new ScheduleStore({ ...parts, changes, views });
     const watch = new ScheduleWatch({ ...parts, schedules }, options.policyDelay);
     const onCall = {
-      ...{ views, schedules, watch },
+      views,
+      schedules,
+      watch,
       overrides: new Overrides(context, changes),
       settings: new PersonalSettings(context),
       tokens: new OnCallTokens(parts),

@@ -20,12 +20,16 @@ export type Health = {
 /** The ways in which the channel itself can fail. They are never posted, because that would fail in the same way. */
 export const channelConditions = {
   notPosted: {
-    ...{ id: 'ALERTS_NOT_POSTED', severity: 'critical', nodeId: '' },
+    id: 'ALERTS_NOT_POSTED',
+    severity: 'critical',
+    nodeId: '',
     message: "Holdfast can't post system alerts, so owners and admins aren't being notified of problems.",
     remedy: 'Search the log for "could not post system alerts" to see why.',
   },
   unheard: {
-    ...{ id: 'ALERTS_UNHEARD', severity: 'warning', nodeId: '' },
+    id: 'ALERTS_UNHEARD',
+    severity: 'warning',
+    nodeId: '',
     message:
       'System alerts notify no one, because no owner or admin has push notifications, email or a contact method.',
     remedy:

@@ -109,14 +109,21 @@ export class Administration {
     const order: OrderRecord = {
       ...noOrder,
       ...(displayName !== '' && { displayName: cleanDisplayName(displayName), groups: [] }),
-      ...{ kind: 'create', accountId: newAccountId(random), username, createTime: now(), passwordHash },
+      kind: 'create',
+      accountId: newAccountId(random),
+      username,
+      createTime: now(),
+      passwordHash,
       role: role === 'guest' ? 'guest' : 'member',
     };
     await this.parts.decisions.place(username, { adds: true }, (tx, account) => {
       tx.staff.requireAdministrator(actor);
       if (account) throw new ChatError(adminReasons.USERNAME_TAKEN);
       tx.log(actor, {
-        ...{ action: 'account.create', subjectId: order.accountId, subject: username, after: order.role },
+        action: 'account.create',
+        subjectId: order.accountId,
+        subject: username,
+        after: order.role,
       });
       if (isStaff(role)) {
         tx.staff.requireOwner(actor);
@@ -158,7 +165,11 @@ export class Administration {
     await this.parts.decisions.about(actor, username, (tx, { id, username: subject, state }) => {
       if (state === 'active') return undefined;
       tx.log(actor, {
-        ...{ action: 'account.enable', subjectId: id, subject, before: 'disabled', after: 'active' },
+        action: 'account.enable',
+        subjectId: id,
+        subject,
+        before: 'disabled',
+        after: 'active',
       });
       return { state: 'active' };
     });

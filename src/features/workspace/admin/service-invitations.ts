@@ -167,8 +167,14 @@ export class ServiceInvitations {
       const used = { ...invitation, uses: invitation.uses + 1 };
       tx.put(place, used);
       tx.log(undefined, {
-        ...{ action: 'account.join', actorId: accountId, actor: username, address },
-        ...{ subjectId: accountId, subject: username, before: `invitation ${shown(id)}`, after: role },
+        action: 'account.join',
+        actorId: accountId,
+        actor: username,
+        address,
+        subjectId: accountId,
+        subject: username,
+        before: `invitation ${shown(id)}`,
+        after: role,
       });
       if (runs) tx.setStaff(tx.staff.with(accountId, username, role));
       const order = {
@@ -201,8 +207,13 @@ export class ServiceInvitations {
         if (tx.staff.hasOwner) return undefined;
         for (const old of earlier) tx.delete(old);
         const record: ServiceInvitationRecord = {
-          ...{ creator: '', createTime: tx.now, expireTime: tx.now + usualDays * day },
-          ...{ maxUses: 1, uses: 0, role: 'owner', first: true },
+          creator: '',
+          createTime: tx.now,
+          expireTime: tx.now + usualDays * day,
+          maxUses: 1,
+          uses: 0,
+          role: 'owner',
+          first: true,
         };
         tx.put(tables.serviceInvitation.at(id), record);
         return code;
@@ -230,8 +241,15 @@ export class ServiceInvitations {
       given = role;
       tx.put(place, { ...invitation, uses: invitation.uses + 1 });
       tx.log(undefined, {
-        ...{ action: 'account.role', by: 'account', actorId: accountId, actor: username, address },
-        ...{ subjectId: accountId, subject: username, before, after: role },
+        action: 'account.role',
+        by: 'account',
+        actorId: accountId,
+        actor: username,
+        address,
+        subjectId: accountId,
+        subject: username,
+        before,
+        after: role,
       });
       if (isStaff(role)) tx.setStaff(tx.staff.with(accountId, username, role));
       return orderFor(account, { role: 'member', groups: invitation.groups });

@@ -110,7 +110,10 @@ export async function showReported(
   return reported.map(({ conversationId, seq, record, reports, groupTitle, sender }, i) => {
     const account = senders[i]?.record;
     return {
-      ...{ conversationId, seq, sender, groupTitle },
+      conversationId,
+      seq,
+      sender,
+      groupTitle,
       text: shownText(conversationId, record.text ?? '').text,
       createTime: record.createTime,
       ...(record.editTime > 0 && { editTime: record.editTime }),

@@ -94,7 +94,11 @@ async function open(
     tlsName === undefined
       ? connect({ host, port, lookup })
       : connectTls({
-          ...{ host, port, lookup, ca, rejectUnauthorized: false },
+          host,
+          port,
+          lookup,
+          ca,
+          rejectUnauthorized: false,
           ...(isIP(tlsName) === 0 && { servername: tlsName }),
           checkServerIdentity: (_, certificate) => checkServerIdentity(tlsName, certificate),
         });

@@ -93,8 +93,14 @@ export class S3Client {
     const { accessKey: accessKeyId, secretKey: secretAccessKey, sessionToken = '' } = keys;
     if (this.cache.size > 1) this.cache = new Map();
     const { url, headers } = await new AwsV4Signer({
-      ...{ method, url: this.urlOf(request).href, service: 's3', region: this.settings.region },
-      ...{ accessKeyId, secretAccessKey, sessionToken, cache: this.cache },
+      method,
+      url: this.urlOf(request).href,
+      service: 's3',
+      region: this.settings.region,
+      accessKeyId,
+      secretAccessKey,
+      sessionToken,
+      cache: this.cache,
       datetime: new Date(time).toISOString().replaceAll(/[:-]|\.\d+/g, ''),
       headers: {
         'x-amz-content-sha256': body?.hash ?? nothing,

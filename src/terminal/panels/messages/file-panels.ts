@@ -105,7 +105,8 @@ export class FilePanels {
       const text = editor.text.trim() === '' ? '' : editor.text;
       const { purpose } = draft;
       await timeline.send(text, {
-        ...{ files, alsoToGroup: open.alsoToGroup },
+        files,
+        alsoToGroup: open.alsoToGroup,
         ...(purpose?.kind === 'reply' && { replyTo: purpose.message.seq }),
       });
     } catch (error) {

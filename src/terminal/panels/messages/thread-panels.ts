@@ -77,7 +77,8 @@ export class ThreadPanels {
     };
     const toListed = () =>
       this.showList({
-        ...{ title: 'Move to a thread', query: { conversationId } },
+        title: 'Move to a thread',
+        query: { conversationId },
         nothing: 'No threads older than this message were found.',
         offers: ({ thread }) => thread.seq < seq && thread.seq !== message.threadSeq,
         choose: async ({ thread }) => move(thread.seq),
@@ -112,7 +113,9 @@ export class ThreadPanels {
     const { navigation } = this;
     navigation.showPanel(
       new FormPanel(navigation.panelOpener, {
-        ...{ title: 'Rename thread', text: '', doing: 'Saving…' },
+        title: 'Rename thread',
+        text: '',
+        doing: 'Saving…',
         fields: [{ label: 'Title', value }],
         submit: async ([title = '']) => {
           await this.parts.session.client.threads.setTitle({ conversationId, threadSeq, title });

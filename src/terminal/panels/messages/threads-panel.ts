@@ -47,7 +47,11 @@ export class ThreadsPanel extends SearchPanel<ListedThread> {
       ];
     };
     super(host, {
-      ...{ title, nothing, rowsOf, choose, matches: finds },
+      title,
+      nothing,
+      rowsOf,
+      choose,
+      matches: finds,
       hints: [
         ['↑↓ Enter', 'choose'],
         ['Esc', 'back'],

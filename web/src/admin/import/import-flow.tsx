@@ -150,7 +150,9 @@ export function ImportFlow({ onDone, doneLabel }: ImportFlowProps) {
       return (
         <ImportPreview
           key={job.id}
-          {...{ job, report, busy }}
+          job={job}
+          report={report}
+          busy={busy}
           saved={choices}
           onPreview={async (next) => change(async () => jobs.preview(job.id, next))}
           onStart={(next) =>

@@ -86,7 +86,7 @@ export function ImportPreview({
           <ChannelChoices {...shared} />
         </>
       )}
-      <ImportOptions {...{ report, choices }} onChoices={setChoices} />
+      <ImportOptions report={report} choices={choices} onChoices={setChoices} />
       {report && <ReportDetails report={report} />}
       <div className={styles.foot}>
         {hasFailed && <Failure job={job} />}

@@ -29,8 +29,13 @@ import { useInvitations } from './use-invitations.js';
 type Filter = { readonly state: InviteeState | undefined; readonly text: string };
 
 const tones: Readonly<Record<InviteeState, StatusTone>> = {
-  ...{ noAddress: 'quiet', notInvited: 'quiet', queued: 'quiet' },
-  ...{ sent: 'good', accepted: 'good', failed: 'bad', expired: 'warn' },
+  noAddress: 'quiet',
+  notInvited: 'quiet',
+  queued: 'quiet',
+  sent: 'good',
+  accepted: 'good',
+  failed: 'bad',
+  expired: 'warn',
 };
 
 export function InviteeFilters(

@@ -74,8 +74,13 @@ export function MailServerForm({ saved, hasPassword, onSave, onCancel }: MailSer
   };
   const problemOf = (field: string) => (refusal?.field === field ? refusal.text : undefined);
   const fieldOf = (name: Field, value: string) => ({
-    ...{ name, value, problem: problemOf(name), onValue: (text: string) => edit({ [name]: text }) },
-    ...{ autoComplete: 'off', autoCapitalize: 'none', spellCheck: false },
+    name,
+    value,
+    problem: problemOf(name),
+    onValue: (text: string) => edit({ [name]: text }),
+    autoComplete: 'off',
+    autoCapitalize: 'none',
+    spellCheck: false,
   });
   const secretOf = (name: 'password' | keyof OAuth2Secrets) => ({
     ...fieldOf(name, typed[name] ?? ''),

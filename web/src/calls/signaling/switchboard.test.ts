@@ -80,7 +80,9 @@ class World {
     const blocks: string[] = [];
     const told: string[] = [];
     const board = new Switchboard<FakeConnection>({
-      ...{ accountId, now: () => this.now, time: () => this.now },
+      accountId,
+      now: () => this.now,
+      time: () => this.now,
       newId: () => `d${(this.ids += 1)}`,
       send: (signal) => this.spread({ ...signal, accountId, username: accountId }),
       connect: (onTold) => new FakeConnection(this, onTold),

@@ -146,7 +146,8 @@ async function leave(words: string, { open, conversation, group }: InGroup): Pro
       dialog: ({ done, close }) => (
         <LeaveGroupDialog
           end="leave"
-          {...{ conversation, group }}
+          conversation={conversation}
+          group={group}
           onLeft={() => done(left)}
           onClose={close}
         />

@@ -58,7 +58,9 @@ export function CommandSuggestions({ field, query, conversationId, isGroup }: Co
   return (
     <div className={styles.place}>
       <SuggestionMenu
-        {...{ field, query, options }}
+        field={field}
+        query={query}
+        options={options}
         label={t('messages.bot.commands')}
         sendsComplete
         onPick={(name) => {

@@ -40,7 +40,14 @@ async function handleSlash({ name, words }: SlashText, occasion: Occasion): Prom
   const command = isolated(`/${name}`);
   const ask = (doubt: Doubt, meant?: string): CommandOutcome => ({
     dialog: ({ post, rename, close }) => (
-      <PostCommandDialog {...{ command, doubt, meant }} onRename={rename} onPost={post} onClose={close} />
+      <PostCommandDialog
+        command={command}
+        doubt={doubt}
+        meant={meant}
+        onRename={rename}
+        onPost={post}
+        onClose={close}
+      />
     ),
   });
   let ofBots: readonly string[] | undefined;

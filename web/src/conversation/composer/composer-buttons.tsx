@@ -76,7 +76,11 @@ export const ComposerButtons = memo(function ComposerButtons(props: ComposerButt
         {!encrypted && (
           <LazyBoundary waiting={<i />}>
             <SendLater
-              {...{ message, field, draft, hasFiles, onProblem }}
+              message={message}
+              field={field}
+              draft={draft}
+              hasFiles={hasFiles}
+              onProblem={onProblem}
               isReady={isReady && !urgentMode}
               before={beforeScheduling}
             />

@@ -20,8 +20,10 @@ export function ComposerTools({ field, text, isNew, isGroup, conversationId }: C
   useEffect(() => setArea(field.current), [field]);
   return (
     <>
-      {area && <Tools {...{ field, area, text }} />}
-      {query !== undefined && <CommandSuggestions {...{ field, query, conversationId, isGroup }} />}
+      {area && <Tools field={field} area={area} text={text} />}
+      {query !== undefined && (
+        <CommandSuggestions field={field} query={query} conversationId={conversationId} isGroup={isGroup} />
+      )}
     </>
   );
 }

@@ -92,12 +92,13 @@ function ComposerBox(props: ComposerProps) {
         )}
         {props.above}
         <LazyBoundary>
-          <DraftPreview {...{ field, text, isGroup }} isNew conversationId={conversation?.id} />
+          <DraftPreview field={field} text={text} isGroup={isGroup} isNew conversationId={conversation?.id} />
         </LazyBoundary>
         {isUrgent && (
           <LazyBoundary>
             <UrgentChoice
-              {...{ conversation, text }}
+              conversation={conversation}
+              text={text}
               partnerName={partner.name}
               mode={urgentMode}
               onMode={setUrgentMode}
@@ -134,10 +135,20 @@ function ComposerBox(props: ComposerProps) {
           onKeyDown={onKeyDown}
         />
         <LazyBoundary>
-          <ComposerTools conversationId={conversation?.id} {...{ field, text, isGroup }} isNew />
+          <ComposerTools
+            conversationId={conversation?.id}
+            field={field}
+            text={text}
+            isGroup={isGroup}
+            isNew
+          />
         </LazyBoundary>
         <ComposerButtons
-          {...{ field, draft, partner, isGroup, urgentMode }}
+          field={field}
+          draft={draft}
+          partner={partner}
+          isGroup={isGroup}
+          urgentMode={urgentMode}
           message={sending.message}
           isReady={isReady && !sending.isBusy}
           hasText={text !== ''}

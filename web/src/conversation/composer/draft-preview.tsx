@@ -114,7 +114,9 @@ function DraftText({
   });
   return (
     <FormattedText
-      {...{ text, mentions, isPlain }}
+      text={text}
+      mentions={mentions}
+      isPlain={isPlain}
       accountId={undefined}
       inGroup={isGroup}
       shownAtFirst={Infinity}

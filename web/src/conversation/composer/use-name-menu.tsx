@@ -28,7 +28,9 @@ export function useNameMenu({ field, text, conversation, messages, isGroup }: Ty
   const menu = name && name.from !== dismissed && (name.sign === '#' || isGroup) && (
     <LazyBoundary>
       <Menu
-        {...{ field, conversation, messages }}
+        field={field}
+        conversation={conversation}
+        messages={messages}
         query={name.query}
         onPick={(picked) => field.current && typeInto(field.current, `${name.sign}${picked} `, name.from)}
         onDismiss={() => setDismissed(name.from)}

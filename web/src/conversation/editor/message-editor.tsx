@@ -100,7 +100,13 @@ export function MessageEditor(props: MessageEditorProps) {
       onPaste={(event) => event.stopPropagation()}
     >
       <div className={composer.box}>
-        <DraftPreview {...{ field, text, isGroup }} isNew={false} conversationId={conversation?.id} />
+        <DraftPreview
+          field={field}
+          text={text}
+          isGroup={isGroup}
+          isNew={false}
+          conversationId={conversation?.id}
+        />
         <textarea
           ref={field}
           className={composer.field}
@@ -123,13 +129,14 @@ export function MessageEditor(props: MessageEditorProps) {
           {/* The text as it was needs no suggestions. */}
           {isChanged && names.menu}
           <ComposerTools
-            {...{ field, isGroup }}
+            field={field}
+            isGroup={isGroup}
             text={isChanged ? text : ''}
             isNew={false}
             conversationId={conversation?.id}
           />
         </div>
-        <ComposerToolbar {...{ field, isGroup }} hasText={text !== ''} />
+        <ComposerToolbar field={field} isGroup={isGroup} hasText={text !== ''} />
       </div>
       {/* The focus stays in the field, so that a phone's keyboard doesn't move the buttons during a tap. */}
       <div className={styles.choices} onMouseDown={(event) => event.preventDefault()}>

@@ -69,7 +69,10 @@ export function useEditors({ conversation, rows, messages }: Listed): Editors {
   const editor = (edit: Edit) => (
     <LazyBoundary key={edit.id}>
       <MessageEditor
-        {...{ edit, conversation, messages, focus }}
+        edit={edit}
+        conversation={conversation}
+        messages={messages}
+        focus={focus}
         onClose={() => setEdits((all) => all.filter((one) => one.id !== edit.id))}
         onReopen={() => open(edit)}
         onOffer={setOffer}

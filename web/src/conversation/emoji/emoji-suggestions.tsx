@@ -69,7 +69,9 @@ export function EmojiSuggestions({ field, typed: { from, query } }: EmojiSuggest
   return (
     <div className={styles.inBox}>
       <SuggestionMenu
-        {...{ field, query, options }}
+        field={field}
+        query={query}
+        options={options}
         label={t('messages.emojiToInsert')}
         onPick={(emoji) => field.current && typeInto(field.current, emoji, from)}
         onDismiss={() => setDismissed(true)}

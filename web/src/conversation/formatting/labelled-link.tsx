@@ -86,7 +86,7 @@ export function LabelledLink({ link, onOpen, children }: LinkProps & { readonly 
           {label}
         </a>
       )}
-      {anchor && <AddressTip {...{ id, link, anchor }} />}
+      {anchor && <AddressTip id={id} link={link} anchor={anchor} />}
       {isAsking && (
         <LazyBoundary>
           <OpenDialog link={link} onOpen={onOpen} onClose={() => setAsking(false)} />

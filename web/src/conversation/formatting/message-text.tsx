@@ -69,7 +69,14 @@ export const MessageText = memo(function MessageText(props: MessageTextProps) {
             failed={() => text}
           >
             <FormattedText
-              {...{ text, mentions, teams, accountId, inGroup, message, isPlain, shownAtFirst }}
+              text={text}
+              mentions={mentions}
+              teams={teams}
+              accountId={accountId}
+              inGroup={inGroup}
+              message={message}
+              isPlain={isPlain}
+              shownAtFirst={shownAtFirst}
             />
           </LazyBoundary>
         ) : (

@@ -44,7 +44,9 @@ export function EphemeralReplies({
             </IconButton>
           </div>
           <MessageText text={text} isPlain />
-          {buttons.length > 0 && <BotButtons {...{ conversationId, buttons }} ephemeralId={id} />}
+          {buttons.length > 0 && (
+            <BotButtons conversationId={conversationId} buttons={buttons} ephemeralId={id} />
+          )}
         </div>
       ))}
     </div>

@@ -108,7 +108,8 @@ function OpenComposer(props: OpenTimeline & InlineComposerProps) {
       {pending.map((entry) => (
         <PendingRow
           key={entry.key}
-          {...{ entry, actions }}
+          entry={entry}
+          actions={actions}
           quote={messages.find(({ seq }) => seq === entry.replyTo)}
           editor={editors.of(entry)}
           first
@@ -122,7 +123,11 @@ function OpenComposer(props: OpenTimeline & InlineComposerProps) {
         {trouble && <ActionErrorBar trouble={trouble} onClose={tools.forgive} />}
         {isOpen && (
           <Composer
-            {...{ partner, timeline, about, actions, draft }}
+            partner={partner}
+            timeline={timeline}
+            about={about}
+            actions={actions}
+            draft={draft}
             {...(threadSeq && { label: t('threads.answerHere') })}
             snapshot={{ ...snapshot, messages: [...unloaded, ...snapshot.messages] }}
             onLeave={leave}

@@ -24,7 +24,9 @@ export function ListPage({ title, note, actions, children }: ListPageProps) {
   return (
     <div className={classes(panes.place, isDivided && panes.divided)}>
       <div className={panes.conversation}>
-        <PageHeader {...{ title, note }}>{actions}</PageHeader>
+        <PageHeader title={title} note={note}>
+          {actions}
+        </PageHeader>
         {children}
       </div>
       {isDivided && (

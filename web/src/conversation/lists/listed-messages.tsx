@@ -82,7 +82,9 @@ export function ListedMessages(props: ListedMessagesProps) {
   const composer = (wish ?? isWriting) && (
     <InlineComposer
       key={`composer ${answersIn ?? ''}`}
-      {...{ conversationId, messages, wish }}
+      conversationId={conversationId}
+      messages={messages}
+      wish={wish}
       threadSeq={answersIn}
       onClose={isWriting ? () => setBox({ isOpen: false, after: wish }) : undefined}
       onStored={props.onReplied ?? ((reply) => setReplies((before) => [...before, reply]))}
@@ -99,7 +101,8 @@ export function ListedMessages(props: ListedMessagesProps) {
     ) : (
       <MessageRow
         key={message.seq}
-        {...{ reader, actions }}
+        reader={reader}
+        actions={actions}
         message={hasQuote ? message : withoutQuote(message)}
         quote={typeof quote === 'object' && isFolded(quote) ? 'folded' : quote}
         excerpt={props.excerptOf?.(message)}
@@ -128,7 +131,8 @@ export function ListedMessages(props: ListedMessagesProps) {
         {[...items, hasReplyBox && composer]}
         {hasReplyBox && (threadSeq !== undefined || !reader.topics) && reader.writes && !isWriting && (
           <ReplyBox
-            {...{ conversationId, threadSeq }}
+            conversationId={conversationId}
+            threadSeq={threadSeq}
             takesFocus={box?.isOpen === false}
             onOpen={() => setBox({ isOpen: true })}
           />
@@ -136,9 +140,16 @@ export function ListedMessages(props: ListedMessagesProps) {
       </ol>
       {editors.rest}
       {isChanging && (
-        <ChangeNotes {...{ conversationId, messages, onEdit }} {...(answersIn && { threadSeq: answersIn })} />
+        <ChangeNotes
+          conversationId={conversationId}
+          messages={messages}
+          onEdit={onEdit}
+          {...(answersIn && { threadSeq: answersIn })}
+        />
       )}
-      {dialog && <MessageDialogs {...{ dialog, messages, actions }} onClose={listed.closeDialog} />}
+      {dialog && (
+        <MessageDialogs dialog={dialog} messages={messages} actions={actions} onClose={listed.closeDialog} />
+      )}
     </PreviewContext>
   );
 }

@@ -30,7 +30,8 @@ export function MessageDialogs({ dialog, messages, actions, onClose }: MessageDi
     const Chooser = dialog.kind === 'move' ? MoveDialog : ForwardDialog;
     return <Chooser messages={dialog.messages} onClose={onClose} />;
   }
-  if (dialog.kind === 'files') return <AttachmentViewer {...{ dialog, messages, onClose }} />;
+  if (dialog.kind === 'files')
+    return <AttachmentViewer dialog={dialog} messages={messages} onClose={onClose} />;
   const { kind, message, emoji } = dialog;
   if (kind === 'versions') return <EditHistoryDialog message={message} onClose={onClose} />;
   if (kind === 'reactions') return <ReactionsDialog message={message} emoji={emoji} onClose={onClose} />;

@@ -89,7 +89,9 @@ export const MessageRow = memo(function MessageRow(props: MessageRowProps) {
   const hasNote = !deleted && encryption !== 'confirmed' && encryption !== 'historical';
   const hasFoot =
     last || encryption === 'historical' || pinned || editTime !== undefined || call !== undefined;
-  const foot = hasFoot && <MessageMarks {...{ message, reader, actions, isFlat }} />;
+  const foot = hasFoot && (
+    <MessageMarks message={message} reader={reader} actions={actions} isFlat={isFlat} />
+  );
   const attached = files && !deleted && (
     <LazyBoundary>
       <MessageFiles message={message} actions={actions} />
@@ -196,7 +198,13 @@ export const MessageRow = memo(function MessageRow(props: MessageRowProps) {
               props.excerpt
             ) : call ? (
               <LazyBoundary waiting={text} failed={() => text}>
-                <CallRow {...{ call, own, message, focusable }} mayCall={reader.writes && !selecting}>
+                <CallRow
+                  call={call}
+                  own={own}
+                  message={message}
+                  focusable={focusable}
+                  mayCall={reader.writes && !selecting}
+                >
                   {foot}
                 </CallRow>
               </LazyBoundary>
@@ -245,7 +253,7 @@ export const MessageRow = memo(function MessageRow(props: MessageRowProps) {
         >
           {hasBar && (
             <LazyBoundary>
-              <HoverBar {...{ message, reader, actions }} isTabStop={hasKeyboard} />
+              <HoverBar message={message} reader={reader} actions={actions} isTabStop={hasKeyboard} />
             </LazyBoundary>
           )}
           <AskedMenu
@@ -268,7 +276,9 @@ export const MessageRow = memo(function MessageRow(props: MessageRowProps) {
         <LazyBoundary key={point.time} onlyWhenAsked>
           <MessageMenu
             trigger={point}
-            {...{ message, reader, actions }}
+            message={message}
+            reader={reader}
+            actions={actions}
             onClosed={() => setPoint((now) => (now === point ? undefined : now))}
           />
         </LazyBoundary>

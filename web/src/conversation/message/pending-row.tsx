@@ -50,7 +50,7 @@ export const PendingRow = memo(function PendingRow(props: PendingRowProps) {
   const name = usePeople().nameOf(username);
   // Longer notes stand below the text.
   const isBrief = !refused && !waits && !isOnlyHere;
-  const state = !refused && <OnItsWay {...{ entry, waits, isOnlyHere, isFlat }} />;
+  const state = !refused && <OnItsWay entry={entry} waits={waits} isOnlyHere={isOnlyHere} isFlat={isFlat} />;
   const room = isBrief && !isFlat ? `${clockTime(entry.addTime)} 000` : undefined;
   const attached = entry.files && (
     <LazyBoundary>
@@ -73,7 +73,7 @@ export const PendingRow = memo(function PendingRow(props: PendingRowProps) {
       data-pending={entry.state}
       tabIndex={focusable ? 0 : -1}
     >
-      {isFlat && <Byline {...{ name, username, first }} time={entry.addTime} />}
+      {isFlat && <Byline name={name} username={username} first={first} time={entry.addTime} />}
       {isEdited ? (
         <div className={styles.editing}>
           {attached}
@@ -91,7 +91,7 @@ export const PendingRow = memo(function PendingRow(props: PendingRowProps) {
         >
           <PendingUrgentCard entry={entry} waits={waits}>
             {!isFlat && first && entry.threadSeq !== undefined ? (
-              <BubbleName {...{ name, username }} own />
+              <BubbleName name={name} username={username} own />
             ) : (
               <span className="hidden-but-read">{t('conversation.you')} </span>
             )}

@@ -42,7 +42,11 @@ export function PinnedBar({ conversation, offline, actions }: PinnedBarProps) {
   const message = pinned[place];
   const dialog = isOpen && (
     <PinnedDialog
-      {...{ conversation, unreadableCount, hasFailed, offline, actions }}
+      conversation={conversation}
+      unreadableCount={unreadableCount}
+      hasFailed={hasFailed}
+      offline={offline}
+      actions={actions}
       messages={pinned}
       onClose={() => setIsOpen(false)}
     />

@@ -80,7 +80,12 @@ export function PinnedDialog(props: PinnedDialogProps) {
                 </ContextButton>
               )}
             </div>
-            <ListedMessages {...{ conversationId, conversation, overrides }} messages={[message]} />
+            <ListedMessages
+              conversationId={conversationId}
+              conversation={conversation}
+              overrides={overrides}
+              messages={[message]}
+            />
           </li>
         ))}
       </ul>

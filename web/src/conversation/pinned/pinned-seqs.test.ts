@@ -4,7 +4,11 @@ import { PinnedSeqs } from './pinned-seqs.js';
 
 const marked = (seq: number, pinned: boolean, conversationId = 'c'): ChatEvent => ({
   type: 'messageMarked',
-  ...{ conversationId, seq, pinned, reactions: [], reacted: [] },
+  conversationId,
+  seq,
+  pinned,
+  reactions: [],
+  reacted: [],
 });
 
 it('notices what is pinned and unpinned while the messages are being loaded, and nothing else', () => {

@@ -37,7 +37,11 @@ export function PreviewList({ label, onShow, ...place }: PreviewListProps) {
   const { isFolded, isGone, unfold } = useFolds(true, messages, at);
   const [dialog, setDialog] = useState<MessageDialog>();
   const actions: RowActions = {
-    ...{ select: ignore, remove: ignore, edit: ignore, reply: ignore, rewrite: ignore },
+    select: ignore,
+    remove: ignore,
+    edit: ignore,
+    reply: ignore,
+    rewrite: ignore,
     react: ignore,
     pin: ignore,
     openThread: (seq) =>
@@ -96,7 +100,9 @@ export function PreviewList({ label, onShow, ...place }: PreviewListProps) {
           {rows.map((row) => (
             <RowView
               key={row.key}
-              {...{ row, reader, actions }}
+              row={row}
+              reader={reader}
+              actions={actions}
               above={false}
               quote={quoteIn(row, quotes, isFolded)}
               selected={undefined}
@@ -112,7 +118,14 @@ export function PreviewList({ label, onShow, ...place }: PreviewListProps) {
           </Button>
         </div>
       </div>
-      {dialog && <MessageDialogs {...{ dialog, messages, actions }} onClose={() => setDialog(undefined)} />}
+      {dialog && (
+        <MessageDialogs
+          dialog={dialog}
+          messages={messages}
+          actions={actions}
+          onClose={() => setDialog(undefined)}
+        />
+      )}
     </div>
   );
 }

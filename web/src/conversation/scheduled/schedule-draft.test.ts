@@ -53,7 +53,9 @@ it('adds a message if that of the earlier attempt was edited', async () => {
     session: { client: { extend: () => calls } },
   } as unknown as OpenSession);
   await scheduleDraft(drafts, 'ben', {
-    ...{ timeline, extras: {}, newId: 'second' },
+    timeline,
+    extras: {},
+    newId: 'second',
     schedule: async (request) => list.schedule({ ...request, sendTime: 2 }),
   });
   expect(calls.schedule.mock.lastCall).toMatchObject([{ id: 'second', text: 'Hello' }]);

@@ -118,7 +118,9 @@ export function StickerGrid({ message, onDone }: StickerGridProps) {
           {stickers.map((sticker, at) => (
             <Tile
               key={sticker.file.id}
-              {...{ collection, sticker, isRemoving }}
+              collection={collection}
+              sticker={sticker}
+              isRemoving={isRemoving}
               label={
                 isRemoving
                   ? t('messages.stickers.remove', { place: at + 1 })

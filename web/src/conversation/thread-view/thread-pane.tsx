@@ -101,7 +101,10 @@ function OpenThread(props: OpenTimeline & ThreadPaneProps) {
   const name = { conversationId, threadSeq };
   const head = (
     <ThreadHeader
-      {...{ name, root, conversation, back }}
+      name={name}
+      root={root}
+      conversation={conversation}
+      back={back}
       place={shownName(partner)}
       attempt={actions.attempt}
     />
@@ -118,7 +121,9 @@ function OpenThread(props: OpenTimeline & ThreadPaneProps) {
     <>
       {selected ? (
         <SelectionBar
-          {...{ messages, selected, conversationId }}
+          messages={messages}
+          selected={selected}
+          conversationId={conversationId}
           moderates={rights?.moderate === true}
           onForward={(chosen) => actions.open({ kind: 'forward', messages: chosen })}
           onMove={conversation?.group && ((chosen) => actions.open({ kind: 'move', messages: chosen }))}
@@ -128,7 +133,13 @@ function OpenThread(props: OpenTimeline & ThreadPaneProps) {
         head
       )}
       <MessageList
-        {...{ partner, timeline, snapshot, messages, selected, actions, sent }}
+        partner={partner}
+        timeline={timeline}
+        snapshot={snapshot}
+        messages={messages}
+        selected={selected}
+        actions={actions}
+        sent={sent}
         editorOf={editors.of}
         way={tools.way}
         covered={false}
@@ -138,7 +149,7 @@ function OpenThread(props: OpenTimeline & ThreadPaneProps) {
       {editors.rest}
       <NextThread {...name} />
       {conversation && <NonMemberNote conversation={conversation} message={messages.at(-1)} />}
-      <EphemeralReplies {...{ conversationId, threadSeq }} />
+      <EphemeralReplies conversationId={conversationId} threadSeq={threadSeq} />
       <ChangeNotes {...name} messages={messages} onEdit={editors.begin} />
       {trouble && <ActionErrorBar trouble={trouble} onClose={tools.forgive} />}
       {barred ? (
@@ -149,7 +160,11 @@ function OpenThread(props: OpenTimeline & ThreadPaneProps) {
         <BlockedNote partner={partner} />
       ) : (
         <Composer
-          {...{ partner, timeline, snapshot, about, actions }}
+          partner={partner}
+          timeline={timeline}
+          snapshot={snapshot}
+          about={about}
+          actions={actions}
           draft={threadDraft(conversationId, threadSeq)}
           label={t('threads.answerHere')}
           extras={() => ({ alsoToGroup })}
@@ -173,7 +188,9 @@ function OpenThread(props: OpenTimeline & ThreadPaneProps) {
           }
         />
       )}
-      {dialog && <MessageDialogs {...{ dialog, messages, actions }} onClose={tools.closeDialog} />}
+      {dialog && (
+        <MessageDialogs dialog={dialog} messages={messages} actions={actions} onClose={tools.closeDialog} />
+      )}
     </>
   );
 }

@@ -103,7 +103,9 @@ export function PagedRow(props: PagedRowProps) {
                   {ageText(message.createTime, Math.max(now, message.createTime))}
                 </span>
               </p>
-              {isWaiting && isNear && <OthersPaged {...{ message, version, isOffline, now }} />}
+              {isWaiting && isNear && (
+                <OthersPaged message={message} version={version} isOffline={isOffline} now={now} />
+              )}
             </>
           )
         )}

@@ -104,7 +104,9 @@ function OpenScreen({ onClose }: ScreenProps) {
                   return (
                     <PagedRow
                       key={row.id}
-                      {...{ now, isOffline, screen }}
+                      now={now}
+                      isOffline={isOffline}
+                      screen={screen}
                       message={row.message}
                       version={page && (urgentOf(page.message)?.version ?? 0)}
                       isLocked={!isSettled || !isStill}

@@ -84,7 +84,7 @@ export function Timeline({ message, loaded }: { readonly message: Message; reado
         <>
           <ol className={styles.story}>
             {storyOf(message.createTime, { ...details, recipients }, entries).map((chapter) => (
-              <ChapterItem key={chapter.key} {...{ chapter, message }} urgent={details.urgent} />
+              <ChapterItem key={chapter.key} chapter={chapter} message={message} urgent={details.urgent} />
             ))}
           </ol>
           <Unanswered

@@ -57,7 +57,11 @@ export function UrgentBanner() {
         <div className={styles.place} data-paged>
           <AboveDialogs isUrgent={!isOpen}>
             <Banner
-              {...{ page, pending, answer, isSoundBlocked, isOpen }}
+              page={page}
+              pending={pending}
+              answer={answer}
+              isSoundBlocked={isSoundBlocked}
+              isOpen={isOpen}
               onOpen={() => setOpen(true)}
               onAcknowledge={acknowledge}
             />

@@ -28,7 +28,13 @@ type UrgentCardProps = {
 /** Puts the text and files of an urgent message between its state and its buttons. Other messages stay as they are. */
 export function UrgentCard({ message, onOpen, children }: UrgentCardProps) {
   const loaded = urgentOf(message);
-  return loaded ? <LiveCard {...{ message, loaded, onOpen }}>{children}</LiveCard> : children;
+  return loaded ? (
+    <LiveCard message={message} loaded={loaded} onOpen={onOpen}>
+      {children}
+    </LiveCard>
+  ) : (
+    children
+  );
 }
 
 function LiveCard({ message, loaded, onOpen, children }: UrgentCardProps & { readonly loaded: Urgent }) {
@@ -56,7 +62,8 @@ function LiveCard({ message, loaded, onOpen, children }: UrgentCardProps & { rea
       tone={urgentLook(urgent).tone}
       state={headline(urgent, nameOf)}
       isAlert={isBot(message.sender)}
-      {...{ link, controls }}
+      link={link}
+      controls={controls}
     >
       {children}
     </Frame>

@@ -45,7 +45,8 @@ export function MemberDecisions({ conversation, threadSeq }: MemberDecisionsProp
         {undecided.map((member) => (
           <Decision
             key={member.accountId}
-            {...{ conversation, member }}
+            conversation={conversation}
+            member={member}
             onDecided={async () => list?.load()}
           />
         ))}

@@ -109,6 +109,11 @@ function VoiceMessage({ sound, voice, message, isTabStop = false }: VoiceMessage
   const calls = useFileClient();
   const origin = message && { message, fileId: sound.file.id, seconds: voice.seconds };
   return (
-    <VoicePlayer {...{ voice, origin, isTabStop }} load={async (signal) => loadWhole(calls, sound, signal)} />
+    <VoicePlayer
+      voice={voice}
+      origin={origin}
+      isTabStop={isTabStop}
+      load={async (signal) => loadWhole(calls, sound, signal)}
+    />
   );
 }

@@ -60,7 +60,10 @@ export function CropFrame({ frame, onChange }: CropFrameProps) {
   return (
     <div
       className={styles.area}
-      {...{ onPointerDown, onPointerMove, onPointerUp, onKeyDown }}
+      onPointerDown={onPointerDown}
+      onPointerMove={onPointerMove}
+      onPointerUp={onPointerUp}
+      onKeyDown={onKeyDown}
       onPointerCancel={() => (drag.current = undefined)}
     >
       <div className={styles.veil}>

@@ -50,7 +50,7 @@ export function ChosenTile({ file, onRemove, onReplace }: ChosenTileProps) {
         </span>
       )}
       {isPicture && image && (
-        <CropButton {...{ file, image }} className={styles.crop} onCropped={onReplace} />
+        <CropButton file={file} image={image} className={styles.crop} onCropped={onReplace} />
       )}
       <IconButton label={t('files.remove', { name })} className={styles.remove} onClick={onRemove}>
         <CloseIcon size={14} />

@@ -38,7 +38,8 @@ export function CropButton({ file: { name, content }, image, className, onCroppe
       {isOpen && (
         <LazyBoundary>
           <CropDialog
-            {...{ image, onCropped }}
+            image={image}
+            onCropped={onCropped}
             original={{ name, type: content.type }}
             onClose={() => setOpen(false)}
           />

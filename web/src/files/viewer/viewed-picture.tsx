@@ -42,7 +42,11 @@ export function ViewedPicture({ picture, zoom, onSwipe }: ViewedPictureProps) {
   }
   return (
     <ZoomedPicture
-      {...{ url, name, width, height, onSwipe }}
+      url={url}
+      name={name}
+      width={width}
+      height={height}
+      onSwipe={onSwipe}
       keys={zoom}
       onZoom={() => setLarge(true)}
       onError={() => setBroken(url)}

@@ -18,7 +18,12 @@ function listOf(...all: readonly ({ id: string } & Record<string, unknown>)[]): 
 
 function arranged(all: readonly ListedConversation[], how: Partial<Arrangement> = {}) {
   const { sections, archived } = listSections(all, {
-    ...{ folders: [], moves: new Map(), options: {}, directLimit: 25, openId: undefined, now: 0 },
+    folders: [],
+    moves: new Map(),
+    options: {},
+    directLimit: 25,
+    openId: undefined,
+    now: 0,
     calls: new Map(),
     pagedIds: [],
     alphabet: new Alphabet('en'),

@@ -3,11 +3,22 @@ import type { ChatEvent, Message } from '../../../../src/client/types.js';
 import { LiveMessages } from './live-messages.js';
 
 const messageOf = (conversationId: string, seq: number, more: Partial<Message> = {}): Message => ({
-  ...{ conversationId, seq, senderId: 'b', sender: 'ben', senderDeleted: false },
-  ...{ text: 'Hello', createTime: 1, clientMessageId: '', deleted: false, ...more },
+  conversationId,
+  seq,
+  senderId: 'b',
+  sender: 'ben',
+  senderDeleted: false,
+  text: 'Hello',
+  createTime: 1,
+  clientMessageId: '',
+  deleted: false,
+  ...more,
 });
 const liked: ChatEvent = {
-  ...{ type: 'messageMarked', conversationId: 'g', seq: 1, pinned: false },
+  type: 'messageMarked',
+  conversationId: 'g',
+  seq: 1,
+  pinned: false,
   reactions: [{ emoji: '👍', count: 1 }],
   reacted: [{ emoji: '👍', accountId: 'me', removed: false }],
 };

@@ -42,7 +42,7 @@ type UrgentBadgeProps = {
 /** Stands before the text wherever a message is listed or quoted. Nothing for messages that aren't urgent. */
 export function UrgentBadge({ message, brief = false }: UrgentBadgeProps) {
   const loaded = urgentOf(message);
-  return message && loaded && <LiveBadge {...{ message, loaded, brief }} />;
+  return message && loaded && <LiveBadge message={message} loaded={loaded} brief={brief} />;
 }
 
 type LiveBadgeProps = { readonly message: Message; readonly loaded: Urgent; readonly brief: boolean };

@@ -57,7 +57,16 @@ export function useReader(conversation: Conversation | undefined, threadSeq?: nu
   const today = useToday();
   return useMemo(
     () => ({
-      ...{ accountId, inGroup, threadSeq, topics, moderates, writes, pins, reacts, seesReaders, today },
+      accountId,
+      inGroup,
+      threadSeq,
+      topics,
+      moderates,
+      writes,
+      pins,
+      reacts,
+      seesReaders,
+      today,
       readOnly,
       isEncrypted: encrypted,
       hasThreads: true,

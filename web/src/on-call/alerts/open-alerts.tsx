@@ -56,7 +56,7 @@ export function OpenAlerts({ limit = Infinity }: { readonly limit?: number }) {
       {alerts.length > 0 && (
         <StatusRows>
           {alerts.slice(0, limit).map((alert) => (
-            <AlertRow key={urgentTag(alert.message)} {...{ alert, reload }} onHandOver={setHanded} />
+            <AlertRow key={urgentTag(alert.message)} alert={alert} reload={reload} onHandOver={setHanded} />
           ))}
         </StatusRows>
       )}
@@ -108,7 +108,10 @@ function AlertRow({ alert, reload, onHandOver }: AlertRowProps) {
       }
       actions={
         <AlertButtons
-          {...{ message, isOpen, actions, action }}
+          message={message}
+          isOpen={isOpen}
+          actions={actions}
+          action={action}
           describedBy={titleId}
           onHandOver={() => onHandOver(message)}
         />

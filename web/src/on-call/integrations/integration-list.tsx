@@ -48,7 +48,7 @@ export function IntegrationList({ integrations, now, onCreated }: IntegrationLis
         <Section title={t('onCall.parts.integrations')} lead={t('integrations.lead')} actions={create}>
           <StatusRows label={t('onCall.parts.integrations')}>
             {integrations.map((integration) => (
-              <IntegrationRow key={integration.id} {...{ integration, now }} />
+              <IntegrationRow key={integration.id} integration={integration} now={now} />
             ))}
           </StatusRows>
         </Section>

@@ -59,7 +59,7 @@ export function IntegrationPage({ integration, now, reload, onReplaced }: Integr
   return (
     <>
       <div className={styles.head}>
-        <Heading {...{ integration, now }} onOpen={setDialog} />
+        <Heading integration={integration} now={now} onOpen={setDialog} />
         <SnsConfirmation url={integration.snsConfirmationUrl} />
         {lastRefused &&
           (statusOf(integration).refusal ? (

@@ -41,7 +41,13 @@ export function IntegrationsTab({ id }: { readonly id: string | undefined }) {
     <>
       {problem}
       {shown ? (
-        <IntegrationPage key={shown.id} integration={shown} {...{ now, reload }} onReplaced={showSecret} />
+        <IntegrationPage
+          key={shown.id}
+          integration={shown}
+          now={now}
+          reload={reload}
+          onReplaced={showSecret}
+        />
       ) : (
         <IntegrationList integrations={all} now={now} onCreated={showSecret} />
       )}

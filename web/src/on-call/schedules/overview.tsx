@@ -43,13 +43,13 @@ export function Overview({ reach, alerts }: OverviewProps) {
       {schedules.length > 0 && (
         <>
           <Section title={t('schedules.onCallNow')}>
-            <OnCallRows {...{ schedules, changes }} />
+            <OnCallRows schedules={schedules} changes={changes} />
           </Section>
           {live.copy ? (
             <SavedWeeks copy={live.copy} schedules={schedules} />
           ) : (
             <>
-              <WeekOverview {...{ schedules, changes }} isOutdated={live.problem !== ''} />
+              <WeekOverview schedules={schedules} changes={changes} isOutdated={live.problem !== ''} />
               <OwnSettings />
             </>
           )}

@@ -101,12 +101,14 @@ export function SchedulePage({ name }: { readonly name: string }) {
         <PlannedChange schedule={schedule} onEdit={onEdit} />
         <div className={parts.rows}>
           <div className={styles.schedule}>
-            <NowAndNext {...{ schedule, changes }}>
+            <NowAndNext schedule={schedule} changes={changes}>
               <span className={parts.name}>{t('schedules.onCallNow')}</span>
             </NowAndNext>
             <Warnings
               schedule={schedule}
-              remedy={(warning) => <Remedy {...{ schedule, warning, changes, onEdit }} />}
+              remedy={(warning) => (
+                <Remedy schedule={schedule} warning={warning} changes={changes} onEdit={onEdit} />
+              )}
             />
           </div>
         </div>
@@ -131,7 +133,7 @@ export function SchedulePage({ name }: { readonly name: string }) {
         {isList || isCopy ? (
           <ShiftList key={value.first} {...value} changes={changes} />
         ) : (
-          <Weeks first={value.first} count={weeks} {...{ calendar, changes }} />
+          <Weeks first={value.first} count={weeks} calendar={calendar} changes={changes} />
         )}
       </Section>
       <OverrideList calendar={calendar} changes={changes} />

@@ -54,13 +54,15 @@ export function OnCallRows({
     <ul className={parts.rows}>
       {schedules.map((schedule) => (
         <li key={schedule.name} className={styles.schedule}>
-          <NowAndNext {...{ schedule, changes }}>
+          <NowAndNext schedule={schedule} changes={changes}>
             <ScheduleLink name={schedule.name} />
           </NowAndNext>
           <Warnings
             schedule={schedule}
             onlyProblems
-            remedy={(warning) => <Remedy {...{ schedule, warning, changes }} onEdit={() => edit(schedule)} />}
+            remedy={(warning) => (
+              <Remedy schedule={schedule} warning={warning} changes={changes} onEdit={() => edit(schedule)} />
+            )}
           />
         </li>
       ))}

@@ -52,7 +52,9 @@ export function ShiftList({
               </SpanPerson>
               {calendar.schedule.mayOverride && end > now && (
                 <ShiftMenu
-                  {...{ calendar, span, changes }}
+                  calendar={calendar}
+                  span={span}
+                  changes={changes}
                   label={t('schedules.changeOf', { name, period: periodText(span) })}
                   className={parts.menuButton}
                 >

@@ -39,7 +39,9 @@ function NameMenu({ name, value, onPick }: ValueProps & { readonly name: 'from' 
   return (
     <Options
       label={name === 'from' ? t('search.whoWrote') : t('search.where')}
-      {...{ value, options, onPick }}
+      value={value}
+      options={options}
+      onPick={onPick}
     />
   );
 }
@@ -50,7 +52,7 @@ function KindMenu({ value, onPick }: ValueProps) {
     { name: 'link', view: t('search.hasLinks') },
   ];
   const options = kinds.filter(({ name }) => name.startsWith(value.toLowerCase().replace(/s$/, '')));
-  return <Options label={t('search.whatItHas')} {...{ value, options, onPick }} />;
+  return <Options label={t('search.whatItHas')} value={value} options={options} onPick={onPick} />;
 }
 
 type OptionsProps = ValueProps & Pick<Parameters<typeof SuggestionMenu>[0], 'label' | 'options'>;

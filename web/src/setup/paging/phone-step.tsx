@@ -49,7 +49,12 @@ function NewMethod({ contacts, change, to }: PagingStepProps) {
   return (
     <>
       {method && (
-        <CodeForm {...{ method, contacts, change }} onVerified={() => goToStep(to('on-call'))}>
+        <CodeForm
+          method={method}
+          contacts={contacts}
+          change={change}
+          onVerified={() => goToStep(to('on-call'))}
+        >
           {kinds.join() !== 'ntfy' && (
             <Button busy={busy} onClick={() => void run(async () => remove(method.id))}>
               {t('pagingSetup.phone.startOver')}
@@ -58,7 +63,11 @@ function NewMethod({ contacts, change, to }: PagingStepProps) {
         </CodeForm>
       )}
       {!method &&
-        (isAutomatic && problem === '' ? <PaneLoading /> : <AddForm {...{ contacts, change }} isFirst />)}
+        (isAutomatic && problem === '' ? (
+          <PaneLoading />
+        ) : (
+          <AddForm contacts={contacts} change={change} isFirst />
+        ))}
       {problem !== '' && <Notice look="bad">{problem}</Notice>}
     </>
   );

@@ -29,7 +29,7 @@ export function ToolStep({ channel, to, state }: PagingStepProps & { readonly st
       {integration && (
         <>
           {secret && <Notice>{t('bots.onlyNow')}</Notice>}
-          <ToolSettings {...{ tool, integration, secret }} />
+          <ToolSettings tool={tool} integration={integration} secret={secret} />
           {!secret && (
             <div>
               <Button onClick={() => setReplacing(true)}>{t('monitors.actions.replace')}</Button>

@@ -61,7 +61,9 @@ export function RowMenu() {
   const { group } = conversation;
   if (open.step === 'end') {
     const end = endOf(group);
-    return group && end && <LeaveGroupDialog {...{ end, conversation, group }} onClose={close} />;
+    return (
+      group && end && <LeaveGroupDialog end={end} conversation={conversation} group={group} onClose={close} />
+    );
   }
   if (open.step === 'newFolder') {
     const create = async (name: string) => {

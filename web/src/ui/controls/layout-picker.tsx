@@ -44,7 +44,15 @@ function Preview({ layout }: { readonly layout: Layout }) {
   return (
     <svg className={styles.preview} viewBox="0 0 120 64" aria-hidden="true">
       {drawings[layout].map(([x, y, width, height, look]) => (
-        <rect key={`${x} ${y}`} {...{ x, y, width, height }} rx={height / 2} className={styles[look]} />
+        <rect
+          key={`${x} ${y}`}
+          x={x}
+          y={y}
+          width={width}
+          height={height}
+          rx={height / 2}
+          className={styles[look]}
+        />
       ))}
     </svg>
   );

@@ -14,7 +14,9 @@ export function ZoneField({ value, onValue, hint }: ZoneFieldProps) {
   return (
     <SelectField
       label={t('profile.timeZone')}
-      {...{ value, options, onValue }}
+      value={value}
+      options={options}
+      onValue={onValue}
       hint={zoneWarning(value) ?? hint}
     />
   );

@@ -116,7 +116,13 @@ export function Menu({
           }}
         >
           {heading && <DropdownMenu.Label className={styles.heading}>{heading}</DropdownMenu.Label>}
-          <MenuPages {...{ items, moreItems, moreLabel, choices }} onSelect={select} />
+          <MenuPages
+            items={items}
+            moreItems={moreItems}
+            moreLabel={moreLabel}
+            choices={choices}
+            onSelect={select}
+          />
         </DropdownMenu.Content>
       </DropdownMenu.Portal>
     </DropdownMenu.Root>

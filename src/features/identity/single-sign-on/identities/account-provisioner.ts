@@ -43,8 +43,14 @@ export class AccountProvisioner {
       if (account?.id === accountId) return undefined;
       if (account) throw new ChatError(adminReasons.USERNAME_TAKEN);
       tx.log(undefined, {
-        ...{ action: 'account.newcomer', actorId: accountId, actor: username, address },
-        ...{ subjectId: accountId, subject: username, before: sourceName, after: 'member' },
+        action: 'account.newcomer',
+        actorId: accountId,
+        actor: username,
+        address,
+        subjectId: accountId,
+        subject: username,
+        before: sourceName,
+        after: 'member',
       });
       const createTime = this.parts.context.now();
       return { ...noOrder, kind: 'create', accountId, username, createTime, role: 'member' };

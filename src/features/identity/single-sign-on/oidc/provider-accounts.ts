@@ -162,8 +162,13 @@ export class ProviderAccounts {
     if (!profile) throw new ChatError('ACCOUNT_DISABLED');
     await this.refreshGroups(provider, flow, accountId);
     const session = await sessions.opening.open({
-      ...{ accountId, folded: foldUsername(profile.record.username) },
-      ...{ deviceName: flow.deviceName, address: flow.address, device, holds: () => true, isWhole: true },
+      accountId,
+      folded: foldUsername(profile.record.username),
+      deviceName: flow.deviceName,
+      address: flow.address,
+      device,
+      holds: () => true,
+      isWhole: true,
     });
     await this.noteSession(flow, { accountId, sessionId: sessionIdOf(session) });
     // Last, so that a concurrent suspension either ends here or ends the new session.

@@ -45,7 +45,9 @@ async function start(count: number, { answer = () => 'valid', isInUse = () => tr
   };
   const reconciler = new SessionReconciler({
     groups: new Map(),
-    ...{ context, every: 40_000, isMyTurn: () => true },
+    context,
+    every: 40_000,
+    isMyTurn: () => true,
     live: { isInUse: (id: string) => isInUse(Number(id)) },
     providers: [{ id: 'work', check }],
     outsideSessions: new ProviderSessions(context, { revoke }),

@@ -21,9 +21,25 @@ const letters = 'BCDFGHJKLMNPQRSTVWXZ';
 export type Flow = { readonly id: string; readonly record: FlowRecord; readonly revision: Revision };
 
 export const emptyFlow: Omit<FlowRecord, 'provider' | 'kind' | 'deviceName' | 'address' | 'origin'> = {
-  ...{ stage: 'begun', accountId: '', typed: '', state: '', browser: '', code: '', nonce: '', verifier: '' },
-  ...{ expireTime: 0, failure: '', issuer: '', subject: '', label: '', displayName: '', names: [] },
-  ...{ groups: null, sid: '', refreshToken: new Uint8Array(), refreshExpireTime: 0 },
+  stage: 'begun',
+  accountId: '',
+  typed: '',
+  state: '',
+  browser: '',
+  code: '',
+  nonce: '',
+  verifier: '',
+  expireTime: 0,
+  failure: '',
+  issuer: '',
+  subject: '',
+  label: '',
+  displayName: '',
+  names: [],
+  groups: null,
+  sid: '',
+  refreshToken: new Uint8Array(),
+  refreshExpireTime: 0,
 };
 
 /**

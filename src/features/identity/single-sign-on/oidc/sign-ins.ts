@@ -110,10 +110,18 @@ export class SignIns {
       const known = new Set([...Object.keys(provider.rules), ...provider.admits]);
       const { code, id } = newSecretCode(context.random);
       await flows.step(flow, {
-        ...{ stage: 'proven', nonce: '', verifier: '', code: kind === 'page' ? id : '' },
-        ...{ issuer: person.issuer, subject: person.subject, sid: person.sid },
-        ...{ label: person.label, displayName: person.displayName, names: person.names },
-        ...{ verifiedAddress: person.verifiedAddress ?? '', objectId: person.objectId ?? '' },
+        stage: 'proven',
+        nonce: '',
+        verifier: '',
+        code: kind === 'page' ? id : '',
+        issuer: person.issuer,
+        subject: person.subject,
+        sid: person.sid,
+        label: person.label,
+        displayName: person.displayName,
+        names: person.names,
+        verifiedAddress: person.verifiedAddress ?? '',
+        objectId: person.objectId ?? '',
         groups: person.groups?.filter((name) => known.has(name)) ?? null,
         refreshToken: await seal.close(person.refreshToken),
         refreshExpireTime: person.refreshExpireTime,
@@ -204,7 +212,9 @@ export class SignIns {
     const found = await links.of(accountId);
     return {
       links: found.map(({ id, record }) => ({
-        ...{ id, label: record.label, createTime: record.createTime },
+        id,
+        label: record.label,
+        createTime: record.createTime,
         provider:
           this.parts.rules.providers.find((one) => one.id === record.provider)?.name ?? record.provider,
       })),

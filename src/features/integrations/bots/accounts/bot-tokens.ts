@@ -46,8 +46,13 @@ export function tokenSession(
   silenced: boolean,
 ): SessionRecord {
   return {
-    ...{ ...noDevice, deviceName: label, createTime, expireTime: never },
-    ...{ silenced, guest: false, scope },
+    ...noDevice,
+    deviceName: label,
+    createTime,
+    expireTime: never,
+    silenced,
+    guest: false,
+    scope,
     ...(reach === 'all' && { reach }),
     ...(urgentAlerts && { urgentAlerts }),
     ...(urgent && { urgent }),

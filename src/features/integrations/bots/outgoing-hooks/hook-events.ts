@@ -104,7 +104,13 @@ export function messageJson(message: Message): object {
   const { seq, sender, senderId, text, createTime, editTime, deleted, event, mentions = [] } = message;
   const { replyTo, reactions = [], files = [], pinned = false } = message;
   return {
-    ...{ seq, sender, sender_id: senderId, from_bot: isBot(sender), text, deleted, pinned },
+    seq,
+    sender,
+    sender_id: senderId,
+    from_bot: isBot(sender),
+    text,
+    deleted,
+    pinned,
     create_time: new Date(createTime).toISOString(),
     edit_time: editTime === undefined ? undefined : new Date(editTime).toISOString(),
     reply_to_seq: replyTo,

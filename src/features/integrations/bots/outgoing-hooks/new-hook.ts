@@ -5,8 +5,14 @@ import type { HookClient } from './hook-client.js';
 
 /** A hook that has sent nothing yet, and has no trouble. */
 export const freshHook = {
-  ...{ lastNumber: 0, queue: [], failTime: 0, retryTime: 0, problem: '', stopped: false },
-  ...{ botRun: 0, botTime: 0 },
+  lastNumber: 0,
+  queue: [],
+  failTime: 0,
+  retryTime: 0,
+  problem: '',
+  stopped: false,
+  botRun: 0,
+  botTime: 0,
 } as const;
 
 /** The settings in the form that is stored. Throws a refusal for invalid ones. */

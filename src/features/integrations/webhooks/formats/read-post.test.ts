@@ -11,12 +11,14 @@ const textOf = async (payload: unknown) => (await postIn(payload)).text;
 
 it('a card keeps its colour, title, fields, links and footer, and no name or picture of its own', async () => {
   const card = {
-    ...{ color: 'warning', pretext: 'Pumps &amp; pipes', title: 'Pump 2', title_link: 'https://a.example/2' },
-    ...{
-      text: 'See <https://a.example/log|the log> :fire:',
-      footer: 'watch 1.0',
-      footer_icon: 'https://b.example/i',
-    },
+    color: 'warning',
+    pretext: 'Pumps &amp; pipes',
+    title: 'Pump 2',
+    title_link: 'https://a.example/2',
+
+    text: 'See <https://a.example/log|the log> :fire:',
+    footer: 'watch 1.0',
+    footer_icon: 'https://b.example/i',
     fields: [
       { title: 'Level', value: 3, short: true },
       { title: 'Steps', value: 'one\r\ntwo' },
@@ -119,22 +121,21 @@ it('colours become the nearest circle', () => {
 
 it("Alertmanager's own form lists what fires first", async () => {
   const alert = (host: string, status: string, endsAt: string) => ({
-    ...{
-      status,
-      labels: { alertname: 'Hot', host, team: 'ops' },
-      annotations: { summary: `${host} is hot` },
-    },
-    ...{ startsAt: '2026-01-02T03:04:05Z', endsAt, fingerprint: host },
+    status,
+    labels: { alertname: 'Hot', host, team: 'ops' },
+    annotations: { summary: `${host} is hot` },
+    startsAt: '2026-01-02T03:04:05Z',
+    endsAt,
+    fingerprint: host,
   });
   const { text, event } = await postIn({
-    ...{
-      version: '4',
-      status: 'firing',
-      groupKey: 'k',
-      truncatedAlerts: 2,
-      externalURL: 'http://am.example',
-    },
-    ...{ groupLabels: { alertname: 'Hot' }, commonLabels: { alertname: 'Hot', team: 'ops' } },
+    version: '4',
+    status: 'firing',
+    groupKey: 'k',
+    truncatedAlerts: 2,
+    externalURL: 'http://am.example',
+    groupLabels: { alertname: 'Hot' },
+    commonLabels: { alertname: 'Hot', team: 'ops' },
     alerts: [alert('a', 'resolved', '2026-01-02T04:00:00Z'), alert('b', 'firing', '0001-01-01T00:00:00Z')],
   });
   expect(text.split('\n')).toEqual([

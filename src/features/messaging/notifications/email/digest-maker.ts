@@ -198,7 +198,9 @@ export class DigestMaker {
     const summary = summaryOf(message, (words) => firstWords(words, longest));
     const isGroup = group !== undefined && !isEncryptedDirect(id);
     return {
-      ...{ name: isGroup ? title : sender, isGroup, count },
+      name: isGroup ? title : sender,
+      isGroup,
+      count,
       ...(withText && { last: { sender, text, summary } }),
     };
   }

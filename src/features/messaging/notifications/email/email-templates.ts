@@ -162,12 +162,10 @@ export function digestEmail(
     ...(stopLink === '' ? [] : ['', '-- ', t('mail.once'), stopLink]),
   ].join('\n');
   return {
-    ...{
-      to: to.address,
-      id: to.id,
-      text,
-      subject: t('mail.subject', { count: isMore ? Math.min(count, mostCounted) : count, isCapped: isMore }),
-    },
+    to: to.address,
+    id: to.id,
+    text,
+    subject: t('mail.subject', { count: isMore ? Math.min(count, mostCounted) : count, isCapped: isMore }),
     ...(stopLink !== '' && { stopLink }),
   };
 }

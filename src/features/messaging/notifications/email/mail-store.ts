@@ -92,8 +92,14 @@ export class MailStore {
       if (count >= mostCodes) throw new ChatError(mailReasons.MAIL_CODES_TOO_MANY);
       const made = String(Buffer.from(random(6)).readUIntBE(0, 6) % 1_000_000).padStart(6, '0');
       tx.put(mailTables.code.at(accountId), {
-        ...{ address, withText, language, code: made, createTime: now(), tries: 0 },
-        ...{ count: count + 1, countTime: isSameDay ? last.record.countTime : now() },
+        address,
+        withText,
+        language,
+        code: made,
+        createTime: now(),
+        tries: 0,
+        count: count + 1,
+        countTime: isSameDay ? last.record.countTime : now(),
       });
       return made;
     });
@@ -124,8 +130,15 @@ export class MailStore {
       }
       const { address, withText, language } = record;
       const confirmed = {
-        ...{ address, withText, language, secret: newMailSecret(random) },
-        ...{ isThere: true, awayTime: now(), toldTime: box?.record.toldTime ?? 0, failures: 0, retryTime: 0 },
+        address,
+        withText,
+        language,
+        secret: newMailSecret(random),
+        isThere: true,
+        awayTime: now(),
+        toldTime: box?.record.toldTime ?? 0,
+        failures: 0,
+        retryTime: 0,
         ...(isUnproven && { isUnproven }),
       };
       tx.put(mailTables.box.at(accountId), confirmed, { erase: true });

@@ -67,7 +67,9 @@ export function changedQuiet(before: QuietRecord, change: ResolvedChange, now: T
     ...before,
     ...(timeZone !== '' && { timeZone }),
     ...(hours && { hours: encodeHours(hours) }),
-    ...{ people, words: [...words.values()], mentions: mentions ?? before.mentions },
+    people,
+    words: [...words.values()],
+    mentions: mentions ?? before.mentions,
     urgent: (change.urgent ?? before.urgent) === true ? true : undefined,
     escalations: (change.escalations ?? before.escalations) === false ? (false as const) : undefined,
     ...conversationsAfter(before, change.conversations ?? []),
@@ -108,7 +110,8 @@ function askedNow(record: QuietRecord, until: Time, now: Time): QuietRecord {
   const { askedFrom, askedUntil, endedUntil } = record;
   return {
     ...record,
-    ...{ askedFrom: askedUntil > now ? askedFrom : now, askedUntil: until },
+    askedFrom: askedUntil > now ? askedFrom : now,
+    askedUntil: until,
     endedUntil: Math.min(endedUntil, now),
   };
 }

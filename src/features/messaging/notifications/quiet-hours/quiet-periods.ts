@@ -69,7 +69,9 @@ export function quietRules(record: QuietRecord, from: Time, to: Time, only?: str
   const periods = new QuietPeriods(record, from, to);
   const { people, words, mentions, conversationIds, conversationHours } = record;
   return {
-    ...{ periods: periods.of(record.hours), words, mentions },
+    periods: periods.of(record.hours),
+    words,
+    mentions,
     people: people.map((accountId) => ({ accountId })),
     conversations: conversationIds.flatMap((conversationId, i) =>
       only === undefined || only === conversationId

@@ -62,11 +62,15 @@ export class QuietStore {
     const periods = new QuietPeriods(record, now - week, now + week);
     const { timeZone, hours, askedUntil, words, mentions, conversationIds, conversationHours } = record;
     return {
-      ...{ timeZone, hours: decodeHours(hours), periods: periods.of(hours) },
+      timeZone,
+      hours: decodeHours(hours),
+      periods: periods.of(hours),
       ...(askedUntil > now && { until: askedUntil }),
       ...(record.urgent === true && { urgent: true }),
       ...(record.escalations === false && { escalations: false }),
-      ...{ people: await namesOf(this.context.store, record.people), words, mentions },
+      people: await namesOf(this.context.store, record.people),
+      words,
+      mentions,
       conversations: conversationIds.map((conversationId, i) => {
         const own = conversationHours[i] ?? [];
         return { conversationId, hours: decodeHours(own), periods: periods.ofConversation(own) };

@@ -42,6 +42,15 @@ export const quietTables = {
 };
 
 export const neverQuiet: QuietRecord = {
-  ...{ timeZone: '', hours: [], askedFrom: 0, askedUntil: 0, endedFrom: 0, endedUntil: 0 },
-  ...{ people: [], words: [], mentions: false, conversationIds: [], conversationHours: [] },
+  timeZone: '',
+  hours: [],
+  askedFrom: 0,
+  askedUntil: 0,
+  endedFrom: 0,
+  endedUntil: 0,
+  people: [],
+  words: [],
+  mentions: false,
+  conversationIds: [],
+  conversationHours: [],
 };

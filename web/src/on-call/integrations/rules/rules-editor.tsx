@@ -73,7 +73,8 @@ export function RulesEditor({ integration, onSaved }: RulesEditorProps) {
             {rules.map((rule, at) => (
               <RuleItem
                 key={rule.key}
-                {...{ rule, at }}
+                rule={rule}
+                at={at}
                 isLast={at === rules.length - 1}
                 isOpen={rule.key === openKey}
                 onToggle={() => setOpenKey(rule.key === openKey ? undefined : rule.key)}

@@ -33,7 +33,7 @@ export function RulesPreview({
       {alerts && alerts.length > 0 && (
         <ul className={styles.alerts} aria-busy={isOutdated}>
           {alerts.map((alert, at) => (
-            <AlertItem key={at} {...{ alert, conversationId }} />
+            <AlertItem key={at} alert={alert} conversationId={conversationId} />
           ))}
         </ul>
       )}

@@ -42,7 +42,12 @@ export function JsonFieldsRow({ integration, onSaved }: JsonFieldsRowProps) {
         {t('integrations.fields.choose')}
       </Button>
       {isOpen && (
-        <JsonFieldsDialog {...{ integration, onSaved }} example={fields} onClose={() => setOpen(false)} />
+        <JsonFieldsDialog
+          integration={integration}
+          onSaved={onSaved}
+          example={fields}
+          onClose={() => setOpen(false)}
+        />
       )}
     </div>
   );

@@ -31,7 +31,7 @@ export function SetupDialog({ integration, secret, onDone, onClose }: SetupDialo
       onClose={onClose}
     >
       <ToolField value={tool} onValue={setTool} />
-      <ToolSettings {...{ tool, integration, secret }} />
+      <ToolSettings tool={tool} integration={integration} secret={secret} />
       <div className={styles.foot}>
         <NextRequest integration={integration} />
         <Button look="main" onClick={onDone}>

@@ -218,7 +218,7 @@ function Layers({
             </IconButton>
           </div>
         )}
-        <LayerFields {...{ layer, timeZone, time, teams }} onChange={change} />
+        <LayerFields layer={layer} timeZone={timeZone} time={time} teams={teams} onChange={change} />
         {at > 0 && (
           <Option
             label={t('schedules.editor.alongside')}

@@ -29,7 +29,12 @@ export function ShiftMenu({
   changes,
   ...button
 }: Subject & ComponentProps<'button'> & { readonly label: string }) {
-  return <AskedMenu {...button} menu={(trigger) => <OpenMenu {...{ calendar, span, changes, trigger }} />} />;
+  return (
+    <AskedMenu
+      {...button}
+      menu={(trigger) => <OpenMenu calendar={calendar} span={span} changes={changes} trigger={trigger} />}
+    />
+  );
 }
 
 function OpenMenu({ calendar, span, changes, trigger }: Subject & { readonly trigger: ReactElement }) {
@@ -107,7 +112,9 @@ function OpenMenu({ calendar, span, changes, trigger }: Subject & { readonly tri
   );
   return (
     <Menu
-      {...{ trigger, heading, items }}
+      trigger={trigger}
+      heading={heading}
+      items={items}
       moreItems={swaps.slice(offered, offered + most.swaps)}
       moreLabel={t('schedules.moreSwaps')}
       align="start"

@@ -80,7 +80,10 @@ export function WeekTrack({ calendar, first, changes }: WeekTrackProps) {
               }
             >
               <Bar
-                {...{ calendar, first, changes, bar }}
+                calendar={calendar}
+                first={first}
+                changes={changes}
+                bar={bar}
                 hue={hues.get((members ? span.team : span.username) ?? '')}
               />
             </li>
@@ -152,7 +155,14 @@ function Bar({
     );
   }
   return (
-    <ShiftMenu {...{ calendar, span, changes, label, className }} title={label}>
+    <ShiftMenu
+      calendar={calendar}
+      span={span}
+      changes={changes}
+      label={label}
+      className={className}
+      title={label}
+    >
       {content}
     </ShiftMenu>
   );

@@ -13,7 +13,9 @@ const folders = ['bench', 'examples', 'harness', 'robustness', 'scripts', 'simul
 export function spreadErrors(root) {
   return folders
     .flatMap((folder) =>
-      readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map((name) => join(folder, name)),
+      readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map((name) =>
+        join(folder, name),
+      ),
     )
     .filter((path) => /\.tsx?$|^scripts\/.*\.js$/.test(path) && !olderScripts.includes(path))
     .flatMap((path) => spreadErrorsIn(path, readFileSync(join(root, path), 'utf8')));

@@ -141,7 +141,7 @@ it('an owner follows the guided setup and invites somebody, who lands in its fir
   expect(await admin('default-channels')).not.toContain(`#${handle}`);
 });
 
-it('an owner who signs up before the page has checked the link still gets the guided setup', async () => {
+it('an owner who signs up before the web app has checked the link still gets the guided setup', async () => {
   const home = await temporaryFolder();
   const settings = { server_data: join(home, 'data') };
   const { address } = await startServer(settings);
@@ -151,13 +151,17 @@ it('an owner who signs up before the page has checked the link still gets the gu
   const { out: link } = await new CommandLine(home, address).run(invite);
   const ann = await browser.person();
   const { page } = ann;
-  const release = await ann.hold('GetRegistration');
+  const code = link.trim().split('/').at(-1) ?? '';
+  let isHeld = false;
+  const when = (body: string) => !isHeld && (isHeld = body.includes(code));
+  const release = await ann.hold('GetRegistration', { when });
   await page.goto(link);
+  await eventually('the check of the link is held', () => isHeld);
   await page.getByRole('textbox', named('common.username')).fill('ann');
   await page.getByRole('textbox', named('common.password')).fill(password);
   await page.getByRole('button', named('welcome.signUp')).click();
-  release();
   await page.getByRole('heading', named('setup.name.title')).waitFor();
+  release();
 });
 
 it('after an import, the owner joins the default channel and invites everybody', async () => {

@@ -58,7 +58,6 @@ export function WelcomePage({
   const [isFolded, setFolded] = useState(false);
   // The visitor can't create an account, at least without an invitation that works.
   const [isBarred, setBarred] = useState(false);
-  const isOwnerLink = useRef<boolean>(undefined);
   const isNew = mode === 'sign up';
   const hasForm = !isNew || !isBarred;
   const form = useRef<HTMLFormElement>(null);
@@ -105,9 +104,8 @@ export function WelcomePage({
     setBusy(true);
     try {
       const usesLink = isNew && invitation !== '';
-      // On a slow network, the form can be sent before the note has loaded. A used link no longer tells its role.
-      const isOwner =
-        usesLink && (isOwnerLink.current ?? (await makesOwner(app.createStranger(), invitation)));
+      // A used link no longer tells its role, and on a slow network the note may not have loaded it yet.
+      const isOwner = usesLink && (await makesOwner(app.createStranger(), invitation));
       await (isNew ? app.signUp({ username, password, invitation }) : app.logIn({ username, password }));
       if (usesLink) go({ page: isOwner ? 'setup' : 'home' });
     } catch (error) {
@@ -147,10 +145,7 @@ export function WelcomePage({
               <RegistrationNote
                 code={invitation}
                 toGroup={isInvited}
-                onLoaded={(state) => {
-                  isOwnerLink.current = state.makesOwner;
-                  setBarred(state.registration !== 'open' && !state.invited);
-                }}
+                onLoaded={({ registration, invited }) => setBarred(registration !== 'open' && !invited)}
               />
             </LazyBoundary>
           </div>

@@ -21,8 +21,8 @@ const folder = 'test/domain';
 const filesPerBatch = 20;
 /** For each site. A busy one is decisive in hundreds of tests. */
 const maxTests = 6;
-/** These failures show no wrong result. */
-const inconclusive = /timed out|in time|waited in vain|before its rival/i;
+/** These failures show no wrong result. The test runner reports its own timeout as STACK_TRACE_ERROR. */
+const inconclusive = /timed out|in time|waited in vain|before its rival|committed nothing|STACK_TRACE_ERROR/i;
 
 /** Runs the files that are new or have changed. `parts`: a path must contain one. */
 export function recordTests(parts: readonly string[], print: (line: string) => void): TestRun[] {

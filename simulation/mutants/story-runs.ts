@@ -13,6 +13,8 @@ export type Pause = {
 };
 
 const maxRuns = 12;
+/** These findings show no wrong result. */
+const inconclusive = /never ends|real I\/O/;
 
 /** Rehearses the stories that are new or have changed. */
 export async function recordStories(): Promise<Pause[]> {
@@ -44,7 +46,7 @@ export async function catchInStories(site: string, recorded: readonly Pause[]): 
     if (!story) continue;
     const trial = storyTrial(story, pause.point);
     probe.removed = site;
-    const [finding] = (await trial.run()).findings.keys();
+    const finding = [...(await trial.run()).findings.keys()].find((one) => !inconclusive.test(one));
     probe.removed = undefined;
     if (finding && (await trial.run()).findings.size === 0) return `${trial.flags}\n${finding}`;
   }

@@ -98,7 +98,7 @@ export class HoldfastServer implements RouteServer, WebContext {
   /**
    * Opens the data folder and the ports. From here on every call gets an answer, which is UNAVAILABLE until `start` is
    * done. Throws ConfigError, FolderError, EngineError or StartError; then everything that was started has been
-   * stopped. `webFiles`: default: loaded from the built page.
+   * stopped. `webFiles` defaults to the built web app.
    */
   static async open(options: ServerOptions, webFiles?: WebFiles): Promise<HoldfastServer> {
     const { config } = options;

@@ -180,7 +180,7 @@ describe('an email address', () => {
 });
 
 describe('bots', () => {
-  it("keep a command that somebody else has set up anew while its first creator's are revoked", async () => {
+  it("keep a recreated command when its first creator's access is revoked", async () => {
     const {
       chat,
       slow,

@@ -106,7 +106,7 @@ describe('a schedule', () => {
     expect(await reasonOf(views.who('primary'))).toBe('SCHEDULE_NOT_FOUND');
   });
 
-  it('leaves its name to its creator, and not to somebody who has wanted it too', async () => {
+  it('keeps its name reserved for its creator after a competing request', async () => {
     const { chat, slow, ann, ben, race } = await startRaces();
     const { schedules } = chat.onCall;
     await race(

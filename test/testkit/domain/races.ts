@@ -2,11 +2,11 @@ import { randomBytes } from 'node:crypto';
 import { eventually } from '../../../harness/deadline.js';
 import type { ChatContext } from '../../../src/chat/context/chat-context.js';
 import type { Caller } from '../../../src/chat/context/types.js';
+import { ChatError } from '../../../src/chat/errors/chat-error.js';
 import type { Chat, ChatOptions } from '../../../src/features/create-chat.js';
 import { noHookClient } from '../../../src/features/integrations/bots/outgoing-hooks/hook-client.js';
 import type { Store } from '../../../src/storage/kv/store.js';
 import { storeOver } from '../store/store-over.js';
-import { reasonOf } from './admin.js';
 import { startBotWorld } from './bots.js';
 import { filesOnDisk } from './files.js';
 import { fakeMail } from './invitations.js';
@@ -41,7 +41,13 @@ export async function startRaces(given: ChatOptions = {}) {
   /** Like `race`, but returns undefined if the request makes too few commits. */
   const tryRace = async (table: Table, request: () => Promise<unknown>, ...rivals: Rival[]) => {
     held = { table, rivals, commits: [] };
-    const reason = await reasonOf(request());
+    const reason = await request().then(
+      () => 'none',
+      (error: unknown) => {
+        if (error instanceof ChatError) return error.reason;
+        throw error;
+      },
+    );
     await Promise.all(held.commits);
     return rivals.splice(0).length === 0 ? reason : undefined;
   };
@@ -57,7 +63,7 @@ export async function startRaces(given: ChatOptions = {}) {
     await world.chat.mail.set(caller, { address, withText: false, language: 'en' });
     await world.chat.mail.confirm(caller, /\d{3} ?\d{3}/.exec(mail.emails.at(-1)?.text ?? '')?.[0] ?? '');
   };
-  // For parts of the domain that `Chat` doesn't expose.
+  // For components of the domain that `Chat` doesn't expose.
   const now = (): number => clock.now;
   const context: ChatContext = {
     store,

@@ -53,8 +53,8 @@ describe('decodePlain', () => {
     });
   });
 
-  it('orders the keys as they are declared, and then as in $last', () => {
-    const decoded = decodePlain(UrgentRecipientSchema, undefined, { $last: ['step', 'accountId'] });
-    expect(Object.keys(decoded)).toEqual(['username', 'asOwner', 'addedLater', 'step', 'accountId']);
+  it('orders the keys as they are declared', () => {
+    const decoded = decodePlain(UrgentRecipientSchema, undefined);
+    expect(Object.keys(decoded)).toEqual(['accountId', 'username', 'step', 'asOwner', 'addedLater']);
   });
 });

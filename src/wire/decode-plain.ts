@@ -20,11 +20,9 @@ type Item<V> = V extends readonly (infer One)[] ? One : V;
 
 /**
  * The exceptions, by field: `ifSet`, `omitted`, a default for an unset time or an unknown enum value, the rules of a nested
- * message, or a function that converts the field instead. `$last` moves keys to the end, to keep an established order.
+ * message, or a function that converts the field instead.
  */
-type Rules<M> = { readonly [Name in FieldName<M>]?: Rule<M[Name]> } & {
-  readonly $last?: readonly FieldName<M>[];
-};
+type Rules<M> = { readonly [Name in FieldName<M>]?: Rule<M[Name]> };
 
 type Rule<V> =
   | typeof ifSet
@@ -89,11 +87,9 @@ export function decodePlain(schema: DescMessage, message: object | undefined, ru
   return decodeFields(schema, message ?? create(schema), rules);
 }
 
-function decodeFields(schema: DescMessage, message: object, rules: { $last?: string[] } = {}): object {
-  const { $last = [] } = rules;
-  const inOrder = [...schema.members].sort((a, b) => $last.indexOf(a.localName) - $last.indexOf(b.localName));
+function decodeFields(schema: DescMessage, message: object, rules: object = {}): object {
   const plain: Record<string, unknown> = {};
-  for (const member of inOrder) {
+  for (const member of schema.members) {
     const name = member.localName;
     const value = decodeField(member as DescField, Reflect.get(message, name), Reflect.get(rules, name));
     if (value !== undefined) plain[name] = value;

@@ -63,7 +63,6 @@ export function decodeServiceInvitation(invitation: api.ServiceInvitation): Serv
     expireTime: 0,
     groupIds: ifSet,
     role: 'member',
-    $last: ['maxUses', 'uses', 'role'],
   });
 }
 

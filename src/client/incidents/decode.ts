@@ -13,18 +13,6 @@ export function decodeIncident(field: api.Incident | undefined): Incident {
     status: 'investigating',
     declareTime: 0,
     latestUpdate: decodeOptionalMessage,
-    $last: [
-      'updateIntervalSeconds',
-      'announcementConversationId',
-      'resolveTime',
-      'updateDueTime',
-      'firstPageTime',
-      'firstAnswerTime',
-      'visibility',
-      'severity',
-      'status',
-      'latestUpdate',
-    ],
   });
   // A server could pass off an encrypted incident as public, to have its updates announced.
   return isEncrypted(incident.conversationId) ? { ...incident, visibility: 'encrypted' } : incident;
@@ -44,7 +32,6 @@ export function decodeEntry(entry: api.IncidentEntry): IncidentEntry | undefined
         ...decodePlain(api.IncidentAlertSchema, value, {
           message: decodeOptionalMessage,
           deleted: ifSet,
-          $last: ['acknowledgeTime', 'resolveTime', 'message', 'deleted'],
         }),
       };
     case 'page':

@@ -43,7 +43,6 @@ export class InvitationClient extends ServiceClient {
       people: { guest: ifSet },
       skipped: { reason: 'noAddress', status: ifSet, person: { guest: ifSet } },
       knowsGuests: omitted,
-      $last: ['skipped'],
     });
   }
 

@@ -50,5 +50,5 @@ function decodeSplit({ working, night, weekend }: Split = emptySplit): Split {
 }
 
 function decodeLimits(limits: api.ReportLimits | undefined): ReportLimits {
-  return decodePlain(api.ReportLimitsSchema, limits, { $last: ['pagesStartTime'] });
+  return decodePlain(api.ReportLimitsSchema, limits);
 }

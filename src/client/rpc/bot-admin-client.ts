@@ -25,7 +25,6 @@ export class BotAdminClient extends ServiceClient {
       decodePlain(ManagedBotSchema, bot, {
         useTime: null,
         credentials: (all) => all.map(decodeCredential),
-        $last: ['maker', 'useTime', 'credentials'],
       }),
     );
   }

@@ -137,7 +137,6 @@ function decodeBot(bot: ApiBot | undefined): Bot {
     available: ifSet,
     external: ifSet,
     displayName: ifSet,
-    $last: ['commands', 'tokens', 'hooks', 'available', 'external', 'displayName'],
   });
 }
 
@@ -156,6 +155,5 @@ function decodeHook(hook: ApiHook | undefined): Hook {
   return decodePlain(HookSchema, hook, {
     createTime: 0,
     creatorGone: ifSet,
-    $last: ['lastNumber', 'createTime', 'creatorGone', 'events'],
   });
 }

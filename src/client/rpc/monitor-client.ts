@@ -125,17 +125,6 @@ function decodeMonitor(monitor: api.HeartbeatMonitor | undefined): HeartbeatMoni
     urlVersion: omitted,
     cron: ifSet,
     timeZone: ifSet,
-    $last: [
-      'lastCallTime',
-      'deadline',
-      'downTime',
-      'maintenanceEndTime',
-      'cron',
-      'timeZone',
-      'startTime',
-      'state',
-      'problem',
-    ],
   });
 }
 
@@ -148,6 +137,5 @@ function decodeWindow(window: api.MaintenanceWindow | undefined): MaintenanceWin
     startTime: 0,
     endTime: 0,
     source: decodeSource,
-    $last: ['source'],
   });
 }

@@ -50,7 +50,6 @@ export class OverviewClient extends ServiceClient {
     return decodePlain(GetOverviewResponseSchema, reply, {
       lastDrill: { createTime: 0 },
       unreachable: (people) => decodePlain(UnreachablePeopleSchema, requiredField(people)),
-      $last: ['manualBackupTime', 'lastDrill', 'unreachable'],
     });
   }
 }

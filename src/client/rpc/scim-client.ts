@@ -24,7 +24,6 @@ export class ScimClient extends ServiceClient {
       requestTime: 0,
       errorTime: 0,
       troubles: (troubles) => scimTroubles.filter((one) => troubles.includes(one)),
-      $last: ['tokenTime', 'requestTime', 'errorTime', 'troubles'],
     });
   }
 

@@ -154,8 +154,7 @@ export class UrgentClient extends ServiceClient {
   async get(target: UrgentTarget, options: RequestOptions = {}): Promise<UrgentDetails> {
     return decodePlain(api.GetUrgentResponseSchema, await this.repeat(rpc.getUrgent, target, options), {
       urgent: (urgent) => decodeUrgent(requiredField(urgent)),
-      recipients: { asOwner: ifSet, addedLater: ifSet, $last: ['reach'] },
-      $last: ['recipients', 'waitingFor', 'actions'],
+      recipients: { asOwner: ifSet, addedLater: ifSet },
     });
   }
 
@@ -259,12 +258,9 @@ function decodeAlert(alert: api.UrgentAlert): UrgentAlert {
     message: decodeRequiredMessage,
     holder: ifSet,
     replaced: ifSet,
-    $last: ['holder', 'nextStepTime', 'secondsToAcknowledge', 'secondsToResolve', 'replaced', 'actions'],
   });
 }
 
 function decodeStatistics(statistics: api.AlertStatistics): AlertStatistics {
-  return decodePlain(api.AlertStatisticsSchema, statistics, {
-    $last: ['medianSecondsToAcknowledge', 'medianSecondsToResolve'],
-  });
+  return decodePlain(api.AlertStatisticsSchema, statistics);
 }

@@ -1,5 +1,5 @@
 import { Option, type Command } from 'commander';
-import { ClientError } from '../../../client/client-error.js';
+import { hasReason } from '../../../client/client-error.js';
 import { printable } from '../../../client/display-text/printable.js';
 import {
   UrgentClient,
@@ -112,9 +112,7 @@ export function addEscalationCommand(program: Command): void {
 /** Undefined for members who are not owners. */
 async function savedReach(urgent: UrgentClient, id: string): Promise<PolicyReach | undefined> {
   return urgent.previewPolicy(id).catch((error: unknown) => {
-    const isDenied =
-      error instanceof ClientError && ['OWNERS_ONLY', 'BOT_SCOPE_DENIED'].includes(error.reason);
-    if (isDenied) return undefined;
+    if (hasReason(error, 'OWNERS_ONLY', 'BOT_SCOPE_DENIED')) return undefined;
     throw error;
   });
 }

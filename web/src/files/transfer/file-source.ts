@@ -1,6 +1,6 @@
 import { isEncryptedFile, type FileClient } from '../../../../src/client/files/file-client.js';
 import type { FilePlace, PreviewSize } from '../../../../src/client/files/file-transfer.js';
-import { ClientError, hasReason } from '../../../../src/client/client-error.js';
+import { hasReason } from '../../../../src/client/client-error.js';
 import type { FileInfo } from '../../../../src/client/types.js';
 import { BlobCache } from './blob-cache.js';
 import { isShownWhole, shownTypes } from '../file-types/file-kind.js';
@@ -28,7 +28,7 @@ export function placeOf({ file, conversationId, seq }: FileInMessage): FilePlace
 }
 
 export function isGone(error: unknown): boolean {
-  return error instanceof ClientError && goneReasons.includes(error.reason);
+  return hasReason(error, ...goneReasons);
 }
 
 export function hasNoPreview(error: unknown): boolean {

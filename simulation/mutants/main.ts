@@ -1,7 +1,9 @@
 // `npm run mutants` (docs/development/simulation.md#measuring-the-tests).
 import { rmSync } from 'node:fs';
 import { parseArgs } from 'node:util';
+import { setFlagsFromString } from 'node:v8';
 import { errorMessage } from '../../src/platform/text/error-message.js';
+import { engineFlags } from '../../test/testkit/runner/engine-flags.js';
 import { cacheFolder } from './cache.js';
 import { catchInTests, recordTests } from './domain-tests.js';
 import { findSites, instrument, sampleOf, type Site } from './sites.js';
@@ -81,6 +83,7 @@ async function measure({ chosen, tests = '', record, 'no-stories': noStories }: 
   return count;
 }
 
+for (const flag of engineFlags) setFlagsFromString(flag);
 let options: Options;
 try {
   options = parseOptions();

@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
 import { build, defineConfig, type Plugin, type Rolldown } from 'vite';
 import { licencesOf } from '../scripts/licences.js';
+import { scriptGroups } from './script-groups.js';
 import { themeFallbacks } from './theme-fallbacks.js';
 
 // `npx vite web` serves the page while it is being written; the API is a server's on this machine, by default the
@@ -203,7 +204,6 @@ export default defineConfig({
     outDir: '../dist-web',
     emptyOutDir: true,
     target,
-    manifest: true,
     // Style sheets are small: what loads later needs none of its own, also when the page's node is dead.
     cssCodeSplit: false,
     // The page names what the first script imports, so that both load at once. Other parts are fetched early anyway, and
@@ -216,6 +216,7 @@ export default defineConfig({
     assetsInlineLimit: 0,
     rolldownOptions: {
       output: {
+        codeSplitting: { groups: scriptGroups },
         // The service worker tells by these names which files belong to its language.
         chunkFileNames: ({ facadeModuleId }) =>
           /\/locales\/\w+\/\w+\.json$/.test(facadeModuleId ?? '')

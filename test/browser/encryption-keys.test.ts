@@ -187,7 +187,7 @@ itLong('downloads the library only for someone who uses encryption, and then cac
   await new CommandLine(home, server.address).run(makeOwner);
   await page.reload();
   await expect.poll(async () => page.evaluate('navigator.serviceWorker.controller !== null')).toBe(true);
-  await fetchedParts(page, 'people-dialogs', 'settings-page');
+  await fetchedParts(page);
 
   await go(page, 'admin/access');
   const allowed = page.getByRole('checkbox', named('keys.policy'));

@@ -67,8 +67,7 @@ it(
     await ann.header.getByText(severityText('critical')).waitFor();
 
     // Her node dies while she is paging Ben.
-    for (const { page } of [ann, ben])
-      await fetchedParts(page, 'incident-chunk', 'incident-dialogs', 'paged-screen');
+    for (const { page } of [ann, ben]) await fetchedParts(page);
     await ann.open('page');
     await pickPeople(ann.dialog.getByLabel(t('incidents.pageWhom')), 'ben');
     await ann.dialog.getByLabel(t('incidents.pageText')).fill('Can you check the deploy?');

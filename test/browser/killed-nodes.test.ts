@@ -50,7 +50,7 @@ it(
     for (const { page } of [eva, finn]) await page.evaluate('window.sameDocument = true');
 
     // It fetches them by itself, a second or more after it has opened.
-    await fetchedParts(eva.page, 'account-items', 'cluster-page', 'shortcuts-dialog');
+    await fetchedParts(eva.page);
 
     // Both write without a pause; amid it their nodes are killed.
     const writers = [new Writer(eva, 'eva', 'finn'), new Writer(finn, 'finn', 'eva')];
@@ -142,7 +142,7 @@ itLong(
     const answer = { target: { conversationId }, text: 'By the mill', clientMessageId: 'a1', replyTo: seq };
     const second = { conversationId, seq: (await asAnn.sendMessage(answer)).seq };
 
-    for (const { page } of people) await fetchedParts(page, 'formatted-text', 'conversation-chunk');
+    for (const { page } of people) await fetchedParts(page);
     let left = Infinity;
     const write = async (person: Person, i: number) => {
       const written = [];

@@ -1,8 +1,6 @@
 import { expect, it } from 'vitest';
 import { pressAtRest } from '../testkit/browser/at-rest.js';
-import { fetchedParts } from '../testkit/browser/background-parts.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
-import { holdScript } from '../testkit/browser/hold-script.js';
 import { named, t } from '../testkit/browser/texts.js';
 import { connect, join } from '../testkit/client/api-client.js';
 import { startServer } from '../testkit/server/running-server.js';
@@ -35,7 +33,7 @@ it('gets parts of the page that could not be fetched as soon as they can be, wit
   await menu.click();
   await page.keyboard.press('Control+/');
   // Otherwise the menu may still come, and open by itself.
-  await expect.poll(() => refused.join()).toContain('/account-items-');
+  await expect.poll(() => refused.join()).toContain('/everyday-');
 
   await context.unroute('**/assets/*.js');
   await page.getByText(t('cluster.figures'), { exact: true }).first().waitFor();
@@ -51,15 +49,4 @@ it('gets parts of the page that could not be fetched as soon as they can be, wit
   await expect.poll(() => ann.field('ben').inputValue()).toBe('🎉');
   await page.getByRole('searchbox', named('list.findAll')).fill('ben');
   await people.getByRole('link', { name: 'ben' }).waitFor();
-});
-
-it("fetches a page's screen ahead even if the banner that declares it arrives late", async () => {
-  const server = await startServer();
-  const ann = await browser.person();
-  const release = await holdScript(ann.context, 'urgent-banner');
-  await ann.signUp(server.webAddress, 'ann');
-  // Nothing but fetching ahead asks for this one.
-  await fetchedParts(ann.page, 'incident-dialogs');
-  release();
-  await fetchedParts(ann.page, 'paged-screen');
 });

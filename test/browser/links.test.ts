@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { TestBrowser } from '../testkit/browser/browser.js';
+import { holdScript } from '../testkit/browser/hold-script.js';
 import { chooseFromMenu } from '../testkit/browser/message-menu.js';
 import { named, pattern, regex, t } from '../testkit/browser/texts.js';
 import { connect, join } from '../testkit/client/api-client.js';
@@ -56,11 +57,7 @@ it('copies a link that opens a message for those who may read it, and tells othe
       regex`${pattern('list.addedYou', { name: 'ben', isSomebody: false })}|${pattern('events.added', { who: 'ben' })}`,
     )
     .first();
-  let release = () => undefined as unknown;
-  const held = new Promise<void>((resolve) => (release = resolve));
-  await late.page.route('**/assets/reauthentication-dialog-*', async (route) =>
-    held.then(() => route.continue()),
-  );
+  const release = await holdScript(late.context, 'pages');
   await late.page.clock.install();
   await late.logIn(link, 'late');
   await added.waitFor();

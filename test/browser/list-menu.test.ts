@@ -76,7 +76,7 @@ it('marks the group that somebody was put into, and lets a long press leave it',
     regex`Hikers.*${t('list.addedYou', { name: 'owner', isSomebody: false })}.*${t('list.unread')}`,
   ).waitFor();
   // Nothing waits for the menu after a long press.
-  await fetchedParts(page, 'row-menu');
+  await fetchedParts(page);
   // What happens afterwards does not hide that.
   await client.conversations.addMembers({ conversationId, usernames: ['late'] }, owner);
   await row(

@@ -119,7 +119,7 @@ it('keeps the selection when a better result comes late', async () => {
 
 it('loses no key while its list is loading', async () => {
   const { ann, page, enter, palette } = await start({ serviceWorkers: 'block' });
-  const release = await holdScript(ann.context, 'palette-list');
+  const release = await holdScript(ann.context, 'pages');
   await page.reload();
   await page.getByRole('link', { name: /engineering/ }).waitFor();
   await enter('enginering');

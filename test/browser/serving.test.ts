@@ -168,7 +168,6 @@ it('serves nothing else, whatever the path', async () => {
     '//',
     '/index.html/',
     '/index.html.gz',
-    '/.vite/manifest.json',
     '/../package.json',
     '/assets/../../package.json',
     '/..%2fpackage.json',

@@ -1,4 +1,3 @@
-import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from 'playwright-core';
 import { eventually } from '../../../harness/deadline.js';
 import { atRest } from './at-rest.js';
@@ -15,21 +14,12 @@ export function emojiButton(page: Page): Locator {
   return page.getByRole('button', named('conversation.emoji')).and(page.locator('[aria-haspopup]'));
 }
 
-type Chunk = { readonly name?: string; readonly file: string; readonly imports?: readonly string[] };
-
-/** Waits until the page has fetched these parts by itself, with all that they import. `names`: as their files begin. */
-export async function fetchedParts(page: Page, ...names: readonly string[]): Promise<void> {
-  const manifest = await readFile(new URL('../../../dist-web/.vite/manifest.json', import.meta.url), 'utf8');
-  const chunks = JSON.parse(manifest) as Readonly<Record<string, Chunk>>;
-  const needed = new Set(names.map((name) => Object.values(chunks).find((one) => one.name === name)));
-  for (const chunk of needed) {
-    if (!chunk) throw new Error(`the page has not all of ${names.join(', ')}`);
-    for (const key of chunk.imports ?? []) needed.add(chunks[key]);
-  }
-  await eventually(`the page has fetched ${names.join(', ')}`, async () => {
+/** Waits until the page has fetched by itself the scripts that it needs without its node. */
+export async function fetchedParts(page: Page): Promise<void> {
+  await eventually('the page has fetched its parts', async () => {
     const fetched = await page.evaluate<string>(
       `performance.getEntriesByType('resource').map(({ name }) => name).join()`,
     );
-    return [...needed].every((chunk) => chunk && fetched.includes(chunk.file));
+    return ['welcome', 'everyday', 'pages'].every((name) => fetched.includes(`/assets/${name}-`));
   });
 }

@@ -79,8 +79,6 @@ export class TestBrowser {
       ...more,
     });
     context.setDefaultTimeout(patience);
-    // The default would hold too few for `fetchedParts`.
-    await context.addInitScript('performance.setResourceTimingBufferSize(2_000)');
     if (!keepsPage) await context.addInitScript('delete Navigator.prototype.serviceWorker');
     if (!keepsCopy) await context.addInitScript(withoutCopy);
     // The browser's maker has the real one.

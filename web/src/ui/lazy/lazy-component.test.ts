@@ -1,5 +1,5 @@
-import { expect, it } from 'vitest';
-import { LazyComponent, ChunkLoadError } from './lazy-component.js';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { LazyComponent, ChunkLoadError, lazy, prefetch } from './lazy-component.js';
 
 const Part = () => null;
 
@@ -39,4 +39,18 @@ it('is fetched ahead as soon as it can be', async () => {
   await later.prefetch({ wait: () => Promise.resolve(void (waits += 1)) });
   expect([tries(), waits]).toEqual([4, 3]);
   expect(await later.load()).toBe(Part);
+});
+
+it('is fetched ahead even if a part that arrives late declares it', async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const [early, late] = [vi.fn(async () => Promise.resolve(Part)), vi.fn(async () => Promise.resolve(Part))];
+  lazy(early);
+  prefetch();
+  expect(early).not.toHaveBeenCalled();
+  await vi.advanceTimersByTimeAsync(1_000);
+  expect(early).toHaveBeenCalledOnce();
+  lazy(late);
+  await vi.advanceTimersByTimeAsync(0);
+  expect(late).toHaveBeenCalledOnce();
 });

@@ -8,12 +8,6 @@ import { needsOf, root } from './needs.js';
 
 /** One journey in a browser, and five nodes that lose two. */
 const samples = ['test/browser/newcomers.test.ts', 'test/cluster-faults/files.test.ts'];
-/** Three browsers that encode video need all cores. Beside other tests, a page can stall for a minute. */
-const videoCalls = 'test/browser/calls.test.ts';
-/** Its commands take many round trips between five delayed hosts. Beside other clusters, they miss their deadlines. */
-const pagesOnHosts = 'test/hosts/on-call.test.ts';
-/** Beside other clusters, Raft can replace a leader before the nodes do: its etcd stalls, or they are too loaded to judge it. */
-const partialFailures = 'test/hosts/partial-failures.test.ts';
 /** What the other tests of `npm test` may need. */
 const basics = ['build', 'strace', 'script'];
 /**
@@ -65,30 +59,33 @@ export function isInTier(tier, file) {
   const own = tierOf(file);
   if (own === tier) return true;
   // The long run also has the tests of `itLong`, and repeats what is random, more often and with new seeds.
-  if (tier === 'long')
-    return /\/(how-often|storms)\.js'|from 'fast-check'/.test(readFileSync(join(root, file), 'utf8'));
+  if (tier === 'long') return /\/(how-often|storms)\.js'|from 'fast-check'/.test(sourceOf(file));
   return own === 'unit' && tier === (systemFolders.test(file) ? 'system' : 'default');
 }
 
 /**
- * Divides files into runs that follow each other, so that no browser takes the cores from another test's cluster.
+ * A Raft member that waits for a core looks dead to the others, so all tests with etcd depend on timing. Any other file
+ * that does says so in a comment.
+ * @param {string} file
+ */
+function dependsOnTiming(file) {
+  return needsOf(file).includes('etcd') || /^\/\/ Depends on timing: /m.test(sourceOf(file));
+}
+
+/**
+ * Divides files into runs that follow each other. A test that depends on timing runs with nothing beside it.
  * @param {readonly string[]} files
  * @returns {{ files: string[], workers: number }[]}
  */
 export function stagesOf(files) {
-  const needs = (/** @type {string} */ file, /** @type {string} */ tool) => needsOf(file).includes(tool);
-  const alone = files.filter(
-    (file) =>
-      file.startsWith('test/long/') ||
-      [videoCalls, pagesOnHosts, partialFailures].includes(file) ||
-      (needs(file, 'chromium') && needs(file, 'etcd')),
-  );
-  const hasBrowser = (/** @type {string} */ file) => needs(file, 'chromium') || needs(file, 'webkit');
-  const together = files.filter((file) => !alone.includes(file));
-  // More workers than there are cores: many files wait for programs that they have started.
   return [
-    { files: together.filter((file) => !hasBrowser(file)), workers: 3 },
-    { files: together.filter(hasBrowser), workers: 3 },
-    { files: alone, workers: 1 },
+    // More workers than there are cores: many files wait for programs that they have started.
+    { files: files.filter((file) => !dependsOnTiming(file)), workers: 3 },
+    { files: files.filter(dependsOnTiming), workers: 1 },
   ].filter((stage) => stage.files.length > 0);
+}
+
+/** @param {string} file */
+function sourceOf(file) {
+  return readFileSync(join(root, file), 'utf8');
 }

@@ -5,14 +5,13 @@ import { menuEntry } from '../testkit/browser/message-menu.js';
 import { errorText, named, regex, t } from '../testkit/browser/texts.js';
 import { violations } from '../testkit/browser/violations.js';
 import { connect, join } from '../testkit/client/api-client.js';
-import { itLong } from '../testkit/runner/how-often.js';
 import { startServer } from '../testkit/server/running-server.js';
 
 const browser = TestBrowser.use();
 const title = 'has no violation that axe would find on any page, in light and in dark';
 
 it(`${title}, on a desktop`, async () => visitAll({ viewport: desktop }));
-itLong(`${title}, on a phone`, async () => visitAll({ viewport: phone, isMobile: true, hasTouch: true }));
+it(`${title}, on a phone`, async () => visitAll({ viewport: phone, isMobile: true, hasTouch: true }));
 
 async function visitAll(device: PersonOptions) {
   const server = await startServer();

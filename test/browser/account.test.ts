@@ -7,7 +7,6 @@ import { errorText, named, pattern, regex, t, textsIn } from '../testkit/browser
 import { connect, join, password, refusalOf, withToken } from '../testkit/client/api-client.js';
 import { appCode } from '../testkit/external/authenticator-app.js';
 import { MailServer } from '../testkit/external/mail-server.js';
-import { itLong } from '../testkit/runner/how-often.js';
 import { startServer } from '../testkit/server/running-server.js';
 
 const browser = TestBrowser.use();
@@ -107,83 +106,80 @@ it('keeps a login, ends sessions, changes the password and deletes the account',
   await accounts.createAccount({ username: 'ann', password });
 });
 
-itLong(
-  'sets up a second step, asks for it, and lets somebody without a phone in by a recovery code',
-  async () => {
-    const server = await startServer();
-    const address = server.webAddress.replace('127.0.0.1', 'localhost');
-    const ann = await browser.person({ hosts: ['localhost'] });
-    ann.nodesFail = true;
-    const { page } = ann;
-    await ann.signUp(address, 'ann');
-    await addAuthenticator(page);
-    await page.goto(`${address}/#/settings`);
-    await page.getByRole('button', named('security.setUp')).click();
-    await page.getByText(t('security.typeSecret')).click();
-    const secret = await page.locator('details code').innerText();
-    const first = page.getByRole('textbox', named('security.firstCode'));
-    await first.fill('000000');
-    await first.press('Enter');
-    await page.getByText(errorText('CODE_WRONG')).waitFor();
-    await first.fill(appCode(secret, Date.now()));
-    await first.press('Enter');
-    // A key pressed by mistake does not lose them.
-    await page.getByRole('checkbox', { name: t('security.codesKept') }).waitFor();
-    await pressAtRest(page, 'Escape');
-    await page.getByRole('button', named('security.showCodes')).click();
-    await page.getByRole('checkbox', { name: t('security.codesKept') }).check();
-    const codes = await page.getByRole('dialog').locator('li code').allInnerTexts();
-    expect(codes).toHaveLength(10);
-    await page.getByRole('button', named('security.done')).click();
-    await page.getByRole('button', named('security.add')).click();
-    await page.getByRole('dialog').getByRole('button', named('security.add')).click();
-    await page.getByRole('button', { name: pattern('security.removePasskey') }).waitFor();
+it('sets up a second step, asks for it, and lets somebody without a phone in by a recovery code', async () => {
+  const server = await startServer();
+  const address = server.webAddress.replace('127.0.0.1', 'localhost');
+  const ann = await browser.person({ hosts: ['localhost'] });
+  ann.nodesFail = true;
+  const { page } = ann;
+  await ann.signUp(address, 'ann');
+  await addAuthenticator(page);
+  await page.goto(`${address}/#/settings`);
+  await page.getByRole('button', named('security.setUp')).click();
+  await page.getByText(t('security.typeSecret')).click();
+  const secret = await page.locator('details code').innerText();
+  const first = page.getByRole('textbox', named('security.firstCode'));
+  await first.fill('000000');
+  await first.press('Enter');
+  await page.getByText(errorText('CODE_WRONG')).waitFor();
+  await first.fill(appCode(secret, Date.now()));
+  await first.press('Enter');
+  // A key pressed by mistake does not lose them.
+  await page.getByRole('checkbox', { name: t('security.codesKept') }).waitFor();
+  await pressAtRest(page, 'Escape');
+  await page.getByRole('button', named('security.showCodes')).click();
+  await page.getByRole('checkbox', { name: t('security.codesKept') }).check();
+  const codes = await page.getByRole('dialog').locator('li code').allInnerTexts();
+  expect(codes).toHaveLength(10);
+  await page.getByRole('button', named('security.done')).click();
+  await page.getByRole('button', named('security.add')).click();
+  await page.getByRole('dialog').getByRole('button', named('security.add')).click();
+  await page.getByRole('button', { name: pattern('security.removePasskey') }).waitFor();
 
-    const leave = async () => {
-      const { sessions } = connect(server.address);
-      const code = codes.shift() ?? '';
-      const { step } = await sessions.login({ username: 'ann', password, knowsSteps: true });
-      const { token } = await sessions.login({ ticket: step?.ticket ?? '', code });
-      const caller = withToken(token);
-      for (const { id, current } of (await sessions.listSessions({}, caller)).sessions)
-        if (!current) await sessions.revokeSession({ sessionId: id }, caller);
-      await page.getByRole('button', named('common.logIn')).waitFor();
-    };
-    const enter = async () => {
-      await page.getByRole('textbox', named('common.username')).fill('ann');
-      await page.getByRole('textbox', named('common.password')).fill(password);
-      await page.getByRole('button', named('common.logIn')).click();
-    };
-    await leave();
-    await enter();
-    await page.getByRole('button', named('security.useRecoveryCode')).click();
-    await page.getByRole('textbox', named('security.recoveryCode')).fill(codes.shift() ?? '');
-    await page.getByRole('checkbox', { name: t('security.rememberDevice') }).check();
+  const leave = async () => {
+    const { sessions } = connect(server.address);
+    const code = codes.shift() ?? '';
+    const { step } = await sessions.login({ username: 'ann', password, knowsSteps: true });
+    const { token } = await sessions.login({ ticket: step?.ticket ?? '', code });
+    const caller = withToken(token);
+    for (const { id, current } of (await sessions.listSessions({}, caller)).sessions)
+      if (!current) await sessions.revokeSession({ sessionId: id }, caller);
+    await page.getByRole('button', named('common.logIn')).waitFor();
+  };
+  const enter = async () => {
+    await page.getByRole('textbox', named('common.username')).fill('ann');
+    await page.getByRole('textbox', named('common.password')).fill(password);
     await page.getByRole('button', named('common.logIn')).click();
-    await ann.loggedInAs('ann');
-    await leave();
-    // This browser is remembered.
-    await enter();
-    await ann.loggedInAs('ann');
-    await leave();
-    // Once, as Chromium answers after somebody has clicked through its warning.
-    await page.evaluate(`void (navigator.credentials.get = async () => {
+  };
+  await leave();
+  await enter();
+  await page.getByRole('button', named('security.useRecoveryCode')).click();
+  await page.getByRole('textbox', named('security.recoveryCode')).fill(codes.shift() ?? '');
+  await page.getByRole('checkbox', { name: t('security.rememberDevice') }).check();
+  await page.getByRole('button', named('common.logIn')).click();
+  await ann.loggedInAs('ann');
+  await leave();
+  // This browser is remembered.
+  await enter();
+  await ann.loggedInAs('ann');
+  await leave();
+  // Once, as Chromium answers after somebody has clicked through its warning.
+  await page.evaluate(`void (navigator.credentials.get = async () => {
     delete navigator.credentials.get;
     throw new DOMException('WebAuthn is not supported on sites with TLS certificate errors.', 'NotAllowedError');
   })`);
-    await page.getByRole('button', named('security.logInWithPasskey')).click();
-    await page.getByText(t('security.passkeyCertificate')).waitFor();
-    await page.getByRole('button', named('security.logInWithPasskey')).click();
-    await ann.loggedInAs('ann');
-    await page.goto(`${address}/#/settings`);
-    await page.getByRole('button', named('settings.removePassword')).click();
-    await page.getByText(t('outside.passkeysOnly')).waitFor();
-    const { sessions } = connect(server.address);
-    expect(await refusalOf(sessions.login({ username: 'ann', password }))).toContain('Unauthenticated');
-  },
-);
+  await page.getByRole('button', named('security.logInWithPasskey')).click();
+  await page.getByText(t('security.passkeyCertificate')).waitFor();
+  await page.getByRole('button', named('security.logInWithPasskey')).click();
+  await ann.loggedInAs('ann');
+  await page.goto(`${address}/#/settings`);
+  await page.getByRole('button', named('settings.removePassword')).click();
+  await page.getByText(t('outside.passkeysOnly')).waitFor();
+  const { sessions } = connect(server.address);
+  expect(await refusalOf(sessions.login({ username: 'ann', password }))).toContain('Unauthenticated');
+});
 
-itLong('takes the focus to what has to be typed again', async () => {
+it('takes the focus to what has to be typed again', async () => {
   const server = await startServer();
   const ann = await browser.person();
   // A refused password is part of it.
@@ -208,7 +204,7 @@ itLong('takes the focus to what has to be typed again', async () => {
   await secret.and(focused).waitFor();
 });
 
-itLong('goes back from the form of a new account to that of the login, also on a desktop', async () => {
+it('goes back from the form of a new account to that of the login, also on a desktop', async () => {
   const server = await startServer();
   const ann = await browser.person();
   const { page } = ann;
@@ -220,7 +216,7 @@ itLong('goes back from the form of a new account to that of the login, also on a
   await ann.signUpOnPage(server.webAddress, 'ann');
 });
 
-itLong('speaks German where the browser does: its own words, those of servers, and plurals', async () => {
+it('speaks German where the browser does: its own words, those of servers, and plurals', async () => {
   const server = await startServer();
   const client = connect(server.address);
   await join(client, 'ben');
@@ -326,7 +322,7 @@ async function settings({ page }: Person, { webAddress }: { readonly webAddress:
   expect(page.url()).toBe(`${webAddress}/#/settings`);
 }
 
-itLong('lets people in whose browser does not keep the login, until the page closes', async () => {
+it('lets people in whose browser does not keep the login, until the page closes', async () => {
   const server = await startServer();
   const ann = await browser.person();
   // Like Safari in private windows and in Lockdown Mode.

@@ -7,7 +7,6 @@ import { named, pattern, regex, t } from '../testkit/browser/texts.js';
 import { violations } from '../testkit/browser/violations.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
 import { connect, join as signUp, password } from '../testkit/client/api-client.js';
-import { itLong } from '../testkit/runner/how-often.js';
 import { startServer } from '../testkit/server/running-server.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
@@ -200,7 +199,7 @@ it('an owner creates accounts, disables one, decides who can sign up, and reads 
   await cleo.page.getByText(t('admin.staffOnly')).waitFor();
 });
 
-itLong('follows who runs the service, and what is reported, without being loaded again', async () => {
+it('follows who runs the service, and what is reported, without being loaded again', async () => {
   const home = await temporaryFolder();
   const data = join(home, 'data');
   const { address, webAddress } = await startServer({ server_data: data });
@@ -260,7 +259,7 @@ itLong('follows who runs the service, and what is reported, without being loaded
   expect(await page.getByRole('menuitem', { name: t('common.administration') }).count()).toBe(0);
 });
 
-itLong("the cluster's view tells when the service stops answering, and when it answers again", async () => {
+it("the cluster's view tells when the service stops answering, and when it answers again", async () => {
   const { webAddress } = await startServer();
   const ann = await browser.person();
   ann.nodesFail = true;

@@ -5,7 +5,6 @@ import { chooseFromMenu } from '../testkit/browser/message-menu.js';
 import { named, pattern, t } from '../testkit/browser/texts.js';
 import { connect, join, login } from '../testkit/client/api-client.js';
 import { shared } from '../testkit/lifetime.js';
-import { itLong } from '../testkit/runner/how-often.js';
 import { startServer } from '../testkit/server/running-server.js';
 
 const browser = TestBrowser.use();
@@ -102,7 +101,7 @@ it('folds what a blocked person writes in a group, and lets moderators see what 
   await ben.field('troll').waitFor();
 });
 
-itLong('says of somebody to whom one has never written that one blocks that person', async () => {
+it('says of somebody to whom one has never written that one blocks that person', async () => {
   const client = connect(server().address);
   await join(client, 'pest');
   const dan = await browser.person();

@@ -7,7 +7,6 @@ import { violations } from '../testkit/browser/violations.js';
 import { buttonBot } from '../testkit/client/button-bot.js';
 import { clientOf, password } from '../testkit/client/chat-user.js';
 import { shared } from '../testkit/lifetime.js';
-import { itLong } from '../testkit/runner/how-often.js';
 import { startServer } from '../testkit/server/running-server.js';
 
 const browser = TestBrowser.use({ intercepts: true });
@@ -70,7 +69,7 @@ it('tells the bot of each press once, and follows its edits', async () => {
   await button('Approve').waitFor({ state: 'detached' });
 });
 
-itLong('suggests commands, and shows ephemeral replies, also to those who may not write', async () => {
+it('suggests commands, and shows ephemeral replies, also to those who may not write', async () => {
   const { person, page, button, field, owner, interactions, conversationId, presses } = await start('ben');
   await button('Approve').click();
   await page.getByText(t('messages.bot.pressed', { label: 'Approve' })).waitFor();

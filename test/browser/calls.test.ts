@@ -1,3 +1,4 @@
+// Depends on timing: three browsers that encode video need all cores. Beside other tests, a page can stall for a minute.
 import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { expect, it } from 'vitest';
 import { GroupPermission, NotificationLevel } from '../../src/api/holdfast/v1/conversation_pb.js';
@@ -7,7 +8,6 @@ import { named, regex, t } from '../testkit/browser/texts.js';
 import { titleCount } from '../testkit/browser/title-count.js';
 import { violations } from '../testkit/browser/violations.js';
 import { connect, login } from '../testkit/client/api-client.js';
-import { itLong } from '../testkit/runner/how-often.js';
 import { ServerProcess } from '../testkit/server/server-process.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
@@ -304,7 +304,7 @@ it('calls a person and a group, also while the server dies', async () => {
   await expect.poll(async () => liveTracks(ann), patiently).toBe(0);
 }, 600_000);
 
-itLong('leaves unread the messages that an answered video call covers', async () => {
+it('leaves unread the messages that an answered video call covers', async () => {
   const server = await ServerProcess.start(await temporaryFolder(), { config: { host: '127.0.0.1' } });
   const ann = await browser.person();
   const ben = await browser.person({ viewport: phone, isMobile: true, hasTouch: true });
@@ -339,7 +339,7 @@ itLong('leaves unread the messages that an answered video call covers', async ()
   await expect.poll(async () => (await belowLine()).join()).toMatch(/^(?!.*Read this first).*Meanwhile/s);
 });
 
-itLong('reads messages after hanging up while the browser asks for the microphone', async () => {
+it('reads messages after hanging up while the browser asks for the microphone', async () => {
   const server = await ServerProcess.start(await temporaryFolder(), { config: { host: '127.0.0.1' } });
   const [ann, ben] = [await browser.person(), await browser.person()];
   for (const [name, person] of Object.entries({ ann, ben })) await person.signUp(server.webAddress, name);

@@ -6,7 +6,6 @@ import { chooseFromMenu } from '../testkit/browser/message-menu.js';
 import { named, regex, t } from '../testkit/browser/texts.js';
 import { connect, join, login } from '../testkit/client/api-client.js';
 import { shared } from '../testkit/lifetime.js';
-import { itLong } from '../testkit/runner/how-often.js';
 import { startServer } from '../testkit/server/running-server.js';
 
 const browser = TestBrowser.use();
@@ -114,7 +113,7 @@ it('two people answer, edit, react to, pin and forward messages, and both see th
   ]);
 });
 
-itLong('names who has reacted now, also if there are as many people as before', async () => {
+it('names who has reacted now, also if there are as many people as before', async () => {
   const client = connect(server().address);
   const [eve, dan] = [await browser.person(), await join(client, 'dan')];
   await eve.signUp(server().webAddress, 'eve');
@@ -137,7 +136,7 @@ itLong('names who has reacted now, also if there are as many people as before', 
   await expect.poll(() => reaction.getAttribute('title')).toBe(t('messages.youToo'));
 });
 
-itLong('forwards to a group that is found without the accents of its title', async () => {
+it('forwards to a group that is found without the accents of its title', async () => {
   const client = connect(server().address);
   const [fay, gus] = [await browser.person(), await join(client, 'gus')];
   await fay.signUp(server().webAddress, 'fay');

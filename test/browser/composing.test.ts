@@ -8,7 +8,6 @@ import { violations } from '../testkit/browser/violations.js';
 import { connect, join } from '../testkit/client/api-client.js';
 import { clientOf, signUp } from '../testkit/client/chat-user.js';
 import { shared } from '../testkit/lifetime.js';
-import { itLong } from '../testkit/runner/how-often.js';
 import { startServer } from '../testkit/server/running-server.js';
 
 const browser = TestBrowser.use({
@@ -132,7 +131,7 @@ it('formats a selection, and completes emoji in the chosen skin tone', async () 
   await expect.poll(async () => (await received())[0]?.reactions.map(({ emoji }) => emoji)).toEqual(['👍🏾']);
 });
 
-itLong('leaves the caret where it is when the first message makes the conversation', async () => {
+it('leaves the caret where it is when the first message makes the conversation', async () => {
   const { person, page, field, other, button } = await talking('quick');
   const release = await person.hold('SendMessage');
   await field.fill('first');
@@ -147,7 +146,7 @@ itLong('leaves the caret where it is when the first message makes the conversati
   expect(await field.inputValue()).toBe('abc');
 });
 
-itLong('records voice messages, keeps what was not sent, and plays one at a time', async () => {
+it('records voice messages, keeps what was not sent, and plays one at a time', async () => {
   const { person, page, other, others, target, client, received, button, microphones } = await talking(
     'speaker',
     { layout: 'bubbles' },
@@ -253,58 +252,55 @@ itLong('records voice messages, keeps what was not sent, and plays one at a time
   expect(await page.evaluate('Object.keys(localStorage).join()')).not.toContain('chosen');
 });
 
-itLong(
-  'says why it can’t record, stops at the maximum length and out of sight, and formats on a phone',
-  async () => {
-    const options = { viewport: phone, hasTouch: true, isMobile: true };
-    const { page, field, button, microphones } = await talking('thumb', options);
-    for (const [cause, sentence] of [
-      [`microphoneError = 'NotAllowedError'`, t('calls.microphoneRefused')],
-      [`microphoneError = 'NotFoundError'`, t('calls.microphoneMissing')],
-      [
-        `Object.defineProperty(window, 'isSecureContext', { value: false, configurable: true }), 0`,
-        t('files.microphoneProblems.insecure'),
-      ],
-    ] as const) {
-      await page.evaluate(cause);
-      await button(t('files.record')).press('Enter');
-      await page.getByRole('alert').filter({ hasText: sentence }).waitFor();
-    }
-    await page.evaluate(
-      `microphoneError = '', Object.defineProperty(window, 'isSecureContext', { value: true }), 0`,
-    );
-    await button(t('files.record')).tap();
-    await recordedFor(page, 1);
-    await page.evaluate(
-      `{ const now = performance.now.bind(performance); performance.now = () => now() + 900_000; 0 }`,
-    );
-    await page
-      .getByRole('alert')
-      .filter({ hasText: t('files.recordingFull', { minutes: 15 }) })
-      .waitFor();
-    expect(await microphones()).toEqual(['ended']);
-    await button(t('files.discardRecording')).tap();
+it('says why it can’t record, stops at the maximum length and out of sight, and formats on a phone', async () => {
+  const options = { viewport: phone, hasTouch: true, isMobile: true };
+  const { page, field, button, microphones } = await talking('thumb', options);
+  for (const [cause, sentence] of [
+    [`microphoneError = 'NotAllowedError'`, t('calls.microphoneRefused')],
+    [`microphoneError = 'NotFoundError'`, t('calls.microphoneMissing')],
+    [
+      `Object.defineProperty(window, 'isSecureContext', { value: false, configurable: true }), 0`,
+      t('files.microphoneProblems.insecure'),
+    ],
+  ] as const) {
+    await page.evaluate(cause);
+    await button(t('files.record')).press('Enter');
+    await page.getByRole('alert').filter({ hasText: sentence }).waitFor();
+  }
+  await page.evaluate(
+    `microphoneError = '', Object.defineProperty(window, 'isSecureContext', { value: true }), 0`,
+  );
+  await button(t('files.record')).tap();
+  await recordedFor(page, 1);
+  await page.evaluate(
+    `{ const now = performance.now.bind(performance); performance.now = () => now() + 900_000; 0 }`,
+  );
+  await page
+    .getByRole('alert')
+    .filter({ hasText: t('files.recordingFull', { minutes: 15 }) })
+    .waitFor();
+  expect(await microphones()).toEqual(['ended']);
+  await button(t('files.discardRecording')).tap();
 
-    // The details cover the conversation.
-    await button(t('files.record')).tap();
-    await recordedFor(page, 1);
-    await page.evaluate(`location.hash += '/details'`);
-    await expect.poll(microphones).toEqual(['ended', 'ended']);
-    await page.goBack();
-    await page
-      .getByRole('group', named('files.filesToSend'))
-      .getByRole('button', named('files.discardRecording'))
-      .tap();
+  // The details cover the conversation.
+  await button(t('files.record')).tap();
+  await recordedFor(page, 1);
+  await page.evaluate(`location.hash += '/details'`);
+  await expect.poll(microphones).toEqual(['ended', 'ended']);
+  await page.goBack();
+  await page
+    .getByRole('group', named('files.filesToSend'))
+    .getByRole('button', named('files.discardRecording'))
+    .tap();
 
-    await field.fill('soon');
-    await field.selectText();
-    await button(t('messages.formatting')).tap();
-    await button(t('messages.formats.italic')).tap();
-    await expect.poll(() => field.inputValue()).toBe('_soon_');
-  },
-);
+  await field.fill('soon');
+  await field.selectText();
+  await button(t('messages.formatting')).tap();
+  await button(t('messages.formats.italic')).tap();
+  await expect.poll(() => field.inputValue()).toBe('_soon_');
+});
 
-itLong("a waiting message and an earlier version link to a channel that the user hasn't joined", async () => {
+it("a waiting message and an earlier version link to a channel that the user hasn't joined", async () => {
   const servers = [server().address];
   const { token } = await signUp(servers, 'hiker');
   await clientOf(servers).as(token).groups.create({ title: 'Hills', handle: 'hills', join: 'open' });

@@ -7,7 +7,6 @@ import { TestBrowser, phone, type Person } from '../testkit/browser/browser.js';
 import { named, t } from '../testkit/browser/texts.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
 import { EncryptingDevice } from '../testkit/client/encrypting-device.js';
-import { itLong } from '../testkit/runner/how-often.js';
 import { startServer } from '../testkit/server/running-server.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
@@ -173,7 +172,7 @@ it('sets up keys, approves and recovers devices, verifies a person, and replaces
   await isReady(page);
 });
 
-itLong('downloads the library only for someone who uses encryption, and then caches it', async () => {
+it('downloads the library only for someone who uses encryption, and then caches it', async () => {
   const home = await temporaryFolder();
   const config = { server_data: join(home, 'data') };
   await writeFile(join(home, 'config.json'), JSON.stringify(config));

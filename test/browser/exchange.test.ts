@@ -7,7 +7,6 @@ import { t } from '../testkit/browser/texts.js';
 import { connect, join } from '../testkit/client/api-client.js';
 import { startNginx } from '../testkit/external/nginx.js';
 import { TcpProxy } from '../testkit/network/tcp-proxy.js';
-import { itLong } from '../testkit/runner/how-often.js';
 import { startServer } from '../testkit/server/running-server.js';
 
 const browser = TestBrowser.use();
@@ -76,7 +75,7 @@ it('sends calls and gets events over one WebSocket without a token in its URL, a
   expect(open()).toHaveLength(1);
 });
 
-itLong('falls back to requests behind a proxy without WebSockets', async () => {
+it('falls back to requests behind a proxy without WebSockets', async () => {
   const [front = 0, port = 0] = await freePorts(2);
   await startNginx(
     `server { listen 127.0.0.1:${front}; location / { proxy_pass http://127.0.0.1:${port}; } }`,

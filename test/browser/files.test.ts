@@ -12,7 +12,6 @@ import { violations } from '../testkit/browser/violations.js';
 import { connect, join, login } from '../testkit/client/api-client.js';
 import { picture } from '../testkit/data/media.js';
 import { shared } from '../testkit/lifetime.js';
-import { itLong } from '../testkit/runner/how-often.js';
 import { startServer } from '../testkit/server/running-server.js';
 
 const browser = TestBrowser.use();
@@ -89,7 +88,7 @@ it('sends what is chosen, dropped and pasted with one text, and others save it',
   expect(await readFile(await saved.path())).toEqual(content);
 });
 
-itLong('keeps a message with files that waits, through a reload, and goes on', async () => {
+it('keeps a message with files that waits, through a reload, and goes on', async () => {
   const [cleo, dan] = await talking('cleo', 'dan');
   const { page, context } = cleo;
   cleo.nodesFail = true;
@@ -109,7 +108,7 @@ itLong('keeps a message with files that waits, through a reload, and goes on', a
   expect(texts).toEqual([expect.stringContaining('waits'), expect.stringContaining('and this after it')]);
 });
 
-itLong('shows pictures in full size and texts as they are, until they are deleted', async () => {
+it('shows pictures in full size and texts as they are, until they are deleted', async () => {
   const [eve, finn] = await talking('eve', 'finn');
   const { page } = finn;
   const buffer = await picture({ scale: 10 }).png().toBuffer();
@@ -169,7 +168,7 @@ itLong('shows pictures in full size and texts as they are, until they are delete
   await page.getByText(t('details.noPictures')).waitFor();
 });
 
-itLong('says that the server cannot read a picture, not that no server can be reached', async () => {
+it('says that the server cannot read a picture, not that no server can be reached', async () => {
   const [gus, hal] = await talking('gus', 'hal');
   for (const person of [gus, hal]) person.foreseen = /status of 404/;
   const buffer = await picture({ scale: 30 }).png().toBuffer();

@@ -8,7 +8,6 @@ import { named, pattern, regex, t, you } from '../testkit/browser/texts.js';
 import { titleCount } from '../testkit/browser/title-count.js';
 import { connect, join, login, password } from '../testkit/client/api-client.js';
 import { shared } from '../testkit/lifetime.js';
-import { itLong } from '../testkit/runner/how-often.js';
 import { startServer } from '../testkit/server/running-server.js';
 
 const browser = TestBrowser.use({ intercepts: true });
@@ -192,7 +191,7 @@ it('carries three people through the life of a group', async () => {
     .waitFor();
 });
 
-itLong('finds an open group by a word of its title, and says who is banned once somebody is', async () => {
+it('finds an open group by a word of its title, and says who is banned once somebody is', async () => {
   const gil = await browser.person();
   const { page } = gil;
   await gil.signUp(server().webAddress, 'gil');
@@ -225,7 +224,7 @@ itLong('finds an open group by a word of its title, and says who is banned once 
   await page.getByRole('button', named('forms.whatToDoWith', { name: 'lou' })).waitFor();
 });
 
-itLong('keeps a group that is half made until one returns to it', async () => {
+it('keeps a group that is half made until one returns to it', async () => {
   await join(connect(server().address), 'gus');
   const maker = await browser.person(onPhone);
   const { page } = maker;
@@ -252,7 +251,7 @@ itLong('keeps a group that is half made until one returns to it', async () => {
   expect(await page.getByRole('button', { name: `${t('finding.remove')} gus`, exact: true }).count()).toBe(0);
 });
 
-itLong('keeps the list in its place while a finger chooses people', async () => {
+it('keeps the list in its place while a finger chooses people', async () => {
   const names = ['aaron.with.a.long.name', 'aaron.with.another.one', 'aaron'];
   for (const name of names) await join(connect(server().address), name);
   const chooser = await browser.person(onPhone);
@@ -275,7 +274,7 @@ itLong('keeps the list in its place while a finger chooses people', async () => 
   expect(x + width).toBeLessThan(phone.width);
 });
 
-itLong('leads from mention to mention, and asks before it calls many', async () => {
+it('leads from mention to mention, and asks before it calls many', async () => {
   const client = connect(server().address);
   const names = Array.from({ length: 11 }, (_, i) => `caller${i}`);
   const callers = [];
@@ -338,7 +337,7 @@ itLong('leads from mention to mention, and asks before it calls many', async () 
   expect(await field.inputValue()).toBe('');
 });
 
-itLong('asks before messages of others are deleted for everyone, and not before one’s own', async () => {
+it('asks before messages of others are deleted for everyone, and not before one’s own', async () => {
   const client = connect(server().address);
   const writer = await join(client, 'writer');
   const keeper = await browser.person();
@@ -384,7 +383,7 @@ itLong('asks before messages of others are deleted for everyone, and not before 
   await expect.poll(() => gone.count()).toBe(3);
 });
 
-itLong('shows a large group as muted for as long as that was chosen', async () => {
+it('shows a large group as muted for as long as that was chosen', async () => {
   const client = connect(server().address);
   const usernames = Array.from({ length: 20 }, (_, i) => `crowd${i}`);
   for (const username of usernames) await client.accounts.createAccount({ username, password });
@@ -406,7 +405,7 @@ itLong('shows a large group as muted for as long as that was chosen', async () =
   await row(sleeper, /Crowd/).waitFor();
 });
 
-itLong('leads to mentions that are there now, whatever was read, deleted or blocked', async () => {
+it('leads to mentions that are there now, whatever was read, deleted or blocked', async () => {
   const client = connect(server().address);
   const ivy = await join(client, 'ivy');
   const hal = await browser.person({ layout: 'bubbles' });
@@ -451,32 +450,29 @@ itLong('leads to mentions that are there now, whatever was read, deleted or bloc
   await button.waitFor({ state: 'hidden' });
 });
 
-itLong(
-  'does not look for mentions again after each message if there are more than servers count',
-  async () => {
-    const client = connect(server().address);
-    const moe = await join(client, 'moe');
-    const kay = await browser.person({ layout: 'bubbles' });
-    await kay.signUp(server().webAddress, 'kay');
-    const group = { title: 'Alarms', usernames: ['kay'] };
-    const value = (await client.conversations.createGroup(group, moe)).conversation?.id ?? '';
-    const say = async (text: string) => {
-      const clientMessageId = text.replaceAll(/\W/g, '-');
-      const target = { case: 'conversationId' as const, value };
-      await client.messages.sendMessage({ target, text, clientMessageId }, moe);
-    };
-    for (let i = 0; i < 102; i += 1) await say(`@kay alarm ${i}`);
-    const { page } = kay;
-    // Until servers have heard of reading, their number of mentions does not fit.
-    const isRead = kay.calls.response('MarkRead');
-    await row(kay, /Alarms.*alarm 101/).click();
-    await page.getByRole('button', { name: pattern('messages.mentions', { count: /\d+/ }) }).waitFor();
-    await isRead;
-    const loads = kay.calls.record('ListMessages');
-    for (const text of ['one', 'two', 'three']) {
-      await say(text);
-      await row(kay, new RegExp(text)).waitFor();
-    }
-    expect(loads()).toEqual([]);
-  },
-);
+it('does not look for mentions again after each message if there are more than servers count', async () => {
+  const client = connect(server().address);
+  const moe = await join(client, 'moe');
+  const kay = await browser.person({ layout: 'bubbles' });
+  await kay.signUp(server().webAddress, 'kay');
+  const group = { title: 'Alarms', usernames: ['kay'] };
+  const value = (await client.conversations.createGroup(group, moe)).conversation?.id ?? '';
+  const say = async (text: string) => {
+    const clientMessageId = text.replaceAll(/\W/g, '-');
+    const target = { case: 'conversationId' as const, value };
+    await client.messages.sendMessage({ target, text, clientMessageId }, moe);
+  };
+  for (let i = 0; i < 102; i += 1) await say(`@kay alarm ${i}`);
+  const { page } = kay;
+  // Until servers have heard of reading, their number of mentions does not fit.
+  const isRead = kay.calls.response('MarkRead');
+  await row(kay, /Alarms.*alarm 101/).click();
+  await page.getByRole('button', { name: pattern('messages.mentions', { count: /\d+/ }) }).waitFor();
+  await isRead;
+  const loads = kay.calls.record('ListMessages');
+  for (const text of ['one', 'two', 'three']) {
+    await say(text);
+    await row(kay, new RegExp(text)).waitFor();
+  }
+  expect(loads()).toEqual([]);
+});

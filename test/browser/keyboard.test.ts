@@ -6,7 +6,6 @@ import { emojiButton } from '../testkit/browser/background-parts.js';
 import { TestBrowser, type Person } from '../testkit/browser/browser.js';
 import { named, pattern, t } from '../testkit/browser/texts.js';
 import { connect, join, password } from '../testkit/client/api-client.js';
-import { itLong } from '../testkit/runner/how-often.js';
 import { startServer } from '../testkit/server/running-server.js';
 
 const browser = TestBrowser.use({ intercepts: true, motion: true });
@@ -88,7 +87,7 @@ it('takes a person from signing up to a first message, and on, with the keyboard
   }
 });
 
-itLong('takes a key that is pressed as soon as something was chosen from a menu', async () => {
+it('takes a key that is pressed as soon as something was chosen from a menu', async () => {
   const server = await startServer();
   await join(connect(server.address), 'ben');
   const ann = await browser.person();
@@ -125,7 +124,7 @@ const chooseAndUndo = `(async () => {
   return left;
 })()`;
 
-itLong('opens who is found first when Enter is pressed before the answer is there', async () => {
+it('opens who is found first when Enter is pressed before the answer is there', async () => {
   const server = await startServer();
   const client = connect(server.address);
   for (const name of ['ben', 'hans', 'hiro']) await join(client, name);
@@ -152,7 +151,7 @@ itLong('opens who is found first when Enter is pressed before the answer is ther
   expect(page.url()).toContain('/search/nobody%20at%20all');
 });
 
-itLong('chooses nobody with the arrow keys who no longer matches what was typed', async () => {
+it('chooses nobody with the arrow keys who no longer matches what was typed', async () => {
   const server = await startServer();
   await join(connect(server.address), 'ben');
   const ann = await browser.person();
@@ -172,94 +171,88 @@ itLong('chooses nobody with the arrow keys who no longer matches what was typed'
   await isFocused(ann.field('ben'));
 });
 
-itLong(
-  'goes from one conversation to the next out of the field where one writes, and shows it in the list',
-  async () => {
-    const server = await startServer();
-    const client = connect(server.address);
-    const names = Array.from({ length: 14 }, (_, i) => `p${i}`);
-    const target = { case: 'username' as const, value: 'ann' };
-    const ann = await browser.person({ viewport: { width: 1_280, height: 480 } });
-    const { page } = ann;
-    await ann.signUp(server.webAddress, 'ann');
-    for (const name of names) {
-      const text = `from ${name}`;
-      await client.messages.sendMessage({ target, text, clientMessageId: name }, await join(client, name));
-    }
-    const row = (name: string) =>
-      page.getByRole('navigation', named('list.conversations')).getByRole('link', { name });
-    // With two headings and "Browse channels".
-    await page.locator('[aria-setsize="17"]').first().waitFor();
-    await row('p0').click();
-    await isFocused(ann.field('p0'));
-    for (let i = 1; i <= 13; i += 1) {
-      await page.keyboard.press('Alt+ArrowDown');
-      await isFocused(ann.field(`p${i}`));
-    }
-    await inSight(row('p13'));
-    await row('p13').getByText(t('list.unread'), { exact: true }).waitFor({ state: 'detached' });
-    await page.keyboard.press('Alt+ArrowUp');
-    await isFocused(ann.field('p12'));
+it('goes from one conversation to the next out of the field where one writes, and shows it in the list', async () => {
+  const server = await startServer();
+  const client = connect(server.address);
+  const names = Array.from({ length: 14 }, (_, i) => `p${i}`);
+  const target = { case: 'username' as const, value: 'ann' };
+  const ann = await browser.person({ viewport: { width: 1_280, height: 480 } });
+  const { page } = ann;
+  await ann.signUp(server.webAddress, 'ann');
+  for (const name of names) {
+    const text = `from ${name}`;
+    await client.messages.sendMessage({ target, text, clientMessageId: name }, await join(client, name));
+  }
+  const row = (name: string) =>
+    page.getByRole('navigation', named('list.conversations')).getByRole('link', { name });
+  // With two headings and "Browse channels".
+  await page.locator('[aria-setsize="17"]').first().waitFor();
+  await row('p0').click();
+  await isFocused(ann.field('p0'));
+  for (let i = 1; i <= 13; i += 1) {
+    await page.keyboard.press('Alt+ArrowDown');
+    await isFocused(ann.field(`p${i}`));
+  }
+  await inSight(row('p13'));
+  await row('p13').getByText(t('list.unread'), { exact: true }).waitFor({ state: 'detached' });
+  await page.keyboard.press('Alt+ArrowUp');
+  await isFocused(ann.field('p12'));
 
-    // What is unread comes next, also beyond the end of the list.
-    await client.messages.sendMessage(
-      { target, text: 'last', clientMessageId: 'q' },
-      await join(client, 'abe'),
-    );
-    await page.locator('[aria-setsize="18"]').first().waitFor();
-    await page.getByRole('button', { name: pattern('menus.unreadAbove') }).waitFor();
-    await page.keyboard.press('Alt+Shift+ArrowDown');
-    await isFocused(ann.field('abe'));
-  },
-);
+  // What is unread comes next, also beyond the end of the list.
+  await client.messages.sendMessage(
+    { target, text: 'last', clientMessageId: 'q' },
+    await join(client, 'abe'),
+  );
+  await page.locator('[aria-setsize="18"]').first().waitFor();
+  await page.getByRole('button', { name: pattern('menus.unreadAbove') }).waitFor();
+  await page.keyboard.press('Alt+Shift+ArrowDown');
+  await isFocused(ann.field('abe'));
+});
 
-itLong(
-  'leaves the focus near a message that was deleted, and with the writing after what is undone',
-  async () => {
-    const server = await startServer();
-    await join(connect(server.address), 'ben');
-    const ann = await browser.person();
-    const { page } = ann;
-    const { keyboard } = page;
-    await ann.signUp(server.webAddress, 'ann');
-    await ann.talkTo('ben');
-    for (const text of ['one', 'two', 'three']) await ann.say('ben', text);
-    await ann.messages('ben').nth(2).getByText(t('conversation.sent'), { exact: true }).waitFor();
-    const message = (text: string) => ann.messages('ben').filter({ hasText: text });
+it('leaves the focus near a message that was deleted, and with the writing after what is undone', async () => {
+  const server = await startServer();
+  await join(connect(server.address), 'ben');
+  const ann = await browser.person();
+  const { page } = ann;
+  const { keyboard } = page;
+  await ann.signUp(server.webAddress, 'ann');
+  await ann.talkTo('ben');
+  for (const text of ['one', 'two', 'three']) await ann.say('ben', text);
+  await ann.messages('ben').nth(2).getByText(t('conversation.sent'), { exact: true }).waitFor();
+  const message = (text: string) => ann.messages('ben').filter({ hasText: text });
 
-    await message('two').focus();
-    await keyboard.press('Enter');
-    await page.getByRole('menu').waitFor();
-    await atRest(page);
-    await page.getByRole('menuitem', named('menus.moreActions')).press('Enter');
-    await page.getByRole('menuitem', named('messages.deleteForMe')).focus();
-    await keyboard.press('Enter');
-    await isFocused(message('three'));
-    await keyboard.press('ArrowUp');
-    await isFocused(message('one'));
-    await page.getByRole('button', named('messages.undo')).focus();
-    await keyboard.press('Enter');
-    await message('two').waitFor();
-    await isFocused(ann.field('ben'));
+  await message('two').focus();
+  await keyboard.press('Enter');
+  await page.getByRole('menu').waitFor();
+  await atRest(page);
+  await page.getByRole('menuitem', named('menus.moreActions')).press('Enter');
+  await page.getByRole('menuitem', named('messages.deleteForMe')).focus();
+  await keyboard.press('Enter');
+  await isFocused(message('three'));
+  await keyboard.press('ArrowUp');
+  await isFocused(message('one'));
+  await page.getByRole('button', named('messages.undo')).focus();
+  await keyboard.press('Enter');
+  await message('two').waitFor();
+  await isFocused(ann.field('ben'));
 
-    // What is selected goes with the bar above it.
-    await message('three').focus();
-    await keyboard.press('Space');
-    await page.getByRole('button', named('messages.deleteForMe')).focus();
-    await keyboard.press('Enter');
-    await isFocused(message('two'));
-    await keyboard.press('Space');
-    await page.getByRole('button', named('messages.stopSelecting')).focus();
-    await keyboard.press('Enter');
-    await isFocused(ann.field('ben'));
-    await emojiButton(page).click();
-    await page.getByRole('dialog', named('messages.emoji')).waitFor();
-    await pressAtRest(page, 'Escape');
-    await isFocused(page.getByRole('button', named('conversation.emoji')));
-  },
-);
+  // What is selected goes with the bar above it.
+  await message('three').focus();
+  await keyboard.press('Space');
+  await page.getByRole('button', named('messages.deleteForMe')).focus();
+  await keyboard.press('Enter');
+  await isFocused(message('two'));
+  await keyboard.press('Space');
+  await page.getByRole('button', named('messages.stopSelecting')).focus();
+  await keyboard.press('Enter');
+  await isFocused(ann.field('ben'));
+  await emojiButton(page).click();
+  await page.getByRole('dialog', named('messages.emoji')).waitFor();
+  await pressAtRest(page, 'Escape');
+  await isFocused(page.getByRole('button', named('conversation.emoji')));
+});
 
-itLong('starts a new message from within a conversation where the list makes room for it', async () => {
+it('starts a new message from within a conversation where the list makes room for it', async () => {
   const server = await startServer();
   await join(connect(server.address), 'ben');
   // A desktop's at 200 %.

@@ -11,7 +11,6 @@ import { clientOf, password } from '../testkit/client/chat-user.js';
 import { untilAvailable } from '../testkit/client/until-available.js';
 import { TestCluster } from '../testkit/cluster/test-cluster.js';
 import { shared } from '../testkit/lifetime.js';
-import { itLong } from '../testkit/runner/how-often.js';
 
 const browser = TestBrowser.use();
 const lively = TestBrowser.use({ motion: true });
@@ -102,7 +101,7 @@ it(
   limit,
 );
 
-itLong(
+it(
   'carries a group of three on when two of their three nodes are killed amid it, and a talk reads the same everywhere',
   async () => {
     const cluster = five();

@@ -7,7 +7,6 @@ import { named, regex, t } from '../testkit/browser/texts.js';
 import { violations } from '../testkit/browser/violations.js';
 import { connect, join } from '../testkit/client/api-client.js';
 import { lifetime, shared } from '../testkit/lifetime.js';
-import { itLong } from '../testkit/runner/how-often.js';
 import { startServer } from '../testkit/server/running-server.js';
 
 const browser = TestBrowser.use({ intercepts: true });
@@ -68,7 +67,7 @@ async function choose(person: Person, name: string, item: string): Promise<void>
   await person.page.getByRole('menuitem', { name: item, exact: true }).click();
 }
 
-itLong('filters and sorts a section, and has keys follow what is shown', async () => {
+it('filters and sorts a section, and has keys follow what is shown', async () => {
   const gus = await withSix('gus');
   const { page } = gus;
   const menu = page.getByRole('button', named('sidebar.sectionMenu', { name: t('sidebar.sections.direct') }));
@@ -162,61 +161,58 @@ it('adds favorites and archives conversations at once and on all devices, and sa
   await hal.context.setOffline(false);
 });
 
-itLong(
-  'shows who is online and what became of the last message, and asks only for rows on the screen',
-  async () => {
-    const { client, friends } = server();
-    const { account } = await client.accounts.getAccount({ username: 'ben' }, friends.dan);
-    const statesOfBen = async () =>
-      (await client.people.getPresence({ accountIds: [account?.id ?? ''] }, friends.dan)).states;
-    await expect.poll(statesOfBen).toEqual([PresenceState.ACTIVE]);
-    const ann = await withSix('ann', { layout: 'bubbles', viewport: { width: 1_280, height: 1_200 } });
-    const { page } = ann;
-    await mark(ann, 'finn', t('menus.online')).waitFor();
-    await mark(ann, 'ben', t('menus.online')).waitFor();
-    expect(await list(ann).getByRole('img').count()).toBe(2);
+it('shows who is online and what became of the last message, and asks only for rows on the screen', async () => {
+  const { client, friends } = server();
+  const { account } = await client.accounts.getAccount({ username: 'ben' }, friends.dan);
+  const statesOfBen = async () =>
+    (await client.people.getPresence({ accountIds: [account?.id ?? ''] }, friends.dan)).states;
+  await expect.poll(statesOfBen).toEqual([PresenceState.ACTIVE]);
+  const ann = await withSix('ann', { layout: 'bubbles', viewport: { width: 1_280, height: 1_200 } });
+  const { page } = ann;
+  await mark(ann, 'finn', t('menus.online')).waitFor();
+  await mark(ann, 'ben', t('menus.online')).waitFor();
+  expect(await list(ann).getByRole('img').count()).toBe(2);
 
-    const release = await ann.hold('SendMessage');
-    const toBen = await write('ben', 'ann', 'Well?');
-    await row(ann, 'ben').click();
-    await ann.say('ben', 'On my way');
-    await mark(ann, 'ben', t('menus.ticks.waiting')).waitFor();
-    release();
-    await mark(ann, 'ben', t('menus.ticks.sent')).waitFor();
-    await row(ann, 'dan').click();
-    await ann.say('dan', 'Not today');
-    await mark(ann, 'dan', t('menus.ticks.sent')).waitFor();
-    await client.conversations.markRead({ ...toBen, seq: toBen.seq + 1n }, friends.ben);
-    await mark(ann, 'ben', t('menus.ticks.read')).waitFor();
-    expect(await violations(ann)).toEqual([]);
+  const release = await ann.hold('SendMessage');
+  const toBen = await write('ben', 'ann', 'Well?');
+  await row(ann, 'ben').click();
+  await ann.say('ben', 'On my way');
+  await mark(ann, 'ben', t('menus.ticks.waiting')).waitFor();
+  release();
+  await mark(ann, 'ben', t('menus.ticks.sent')).waitFor();
+  await row(ann, 'dan').click();
+  await ann.say('dan', 'Not today');
+  await mark(ann, 'dan', t('menus.ticks.sent')).waitFor();
+  await client.conversations.markRead({ ...toBen, seq: toBen.seq + 1n }, friends.ben);
+  await mark(ann, 'ben', t('menus.ticks.read')).waitFor();
+  expect(await violations(ann)).toEqual([]);
 
-    // Two rows fit into this window below the views, so the row of ben is rendered, but not on the screen.
-    const { conversation } = await client.conversations.createGroup(
-      { title: 'Choir', usernames: ['ann'] },
-      friends.dan,
-    );
-    await row(ann, conversation?.title ?? '').waitFor();
-    await page.goto(`${server().webAddress}/#/`);
-    await page.setViewportSize({ width: 1_280, height: 430 });
-    const asked = ann.calls.record('ListReaders');
-    // Browsers that can notify would show the offer of notifications, which takes the room of a row.
-    await page.evaluate(`localStorage.setItem('holdfast/notifications-offered', '')`);
-    // Nothing is known from the list that the browser has kept.
-    await page.addInitScript(`indexedDB.deleteDatabase('holdfast-kept')`);
-    await page.reload();
-    await mark(ann, 'ben', t('menus.ticks.sent')).waitFor();
-    await atRest(page);
-    expect(
-      asked()
-        .map(({ body }) => body)
-        .join(),
-    ).not.toContain(toBen.conversationId);
-    expect(await mark(ann, 'ben', t('menus.online')).count()).toBe(0);
-    await row(ann, 'dan').evaluate((one: { scrollIntoView: (top: boolean) => void }) =>
-      one.scrollIntoView(false),
-    );
-    await mark(ann, 'ben', t('menus.ticks.read')).waitFor();
-    await mark(ann, 'ben', t('menus.online')).waitFor();
-    await expect.poll(() => asked().length).toBe(2);
-  },
-);
+  // Two rows fit into this window below the views, so the row of ben is rendered, but not on the screen.
+  const { conversation } = await client.conversations.createGroup(
+    { title: 'Choir', usernames: ['ann'] },
+    friends.dan,
+  );
+  await row(ann, conversation?.title ?? '').waitFor();
+  await page.goto(`${server().webAddress}/#/`);
+  await page.setViewportSize({ width: 1_280, height: 430 });
+  const asked = ann.calls.record('ListReaders');
+  // Browsers that can notify would show the offer of notifications, which takes the room of a row.
+  await page.evaluate(`localStorage.setItem('holdfast/notifications-offered', '')`);
+  // Nothing is known from the list that the browser has kept.
+  await page.addInitScript(`indexedDB.deleteDatabase('holdfast-kept')`);
+  await page.reload();
+  await mark(ann, 'ben', t('menus.ticks.sent')).waitFor();
+  await atRest(page);
+  expect(
+    asked()
+      .map(({ body }) => body)
+      .join(),
+  ).not.toContain(toBen.conversationId);
+  expect(await mark(ann, 'ben', t('menus.online')).count()).toBe(0);
+  await row(ann, 'dan').evaluate((one: { scrollIntoView: (top: boolean) => void }) =>
+    one.scrollIntoView(false),
+  );
+  await mark(ann, 'ben', t('menus.ticks.read')).waitFor();
+  await mark(ann, 'ben', t('menus.online')).waitFor();
+  await expect.poll(() => asked().length).toBe(2);
+});

@@ -5,7 +5,6 @@ import { TestBrowser, type PersonOptions } from '../testkit/browser/browser.js';
 import { named, pattern, t } from '../testkit/browser/texts.js';
 import { connect, join } from '../testkit/client/api-client.js';
 import { shared } from '../testkit/lifetime.js';
-import { itLong } from '../testkit/runner/how-often.js';
 import { startServer } from '../testkit/server/running-server.js';
 
 const browser = TestBrowser.use({ intercepts: true });
@@ -31,7 +30,7 @@ async function reader(name: string, text: string, options: PersonOptions = {}) {
   return { person, page, other, row: person.messages(other).last(), say, stored, button, copied };
 }
 
-itLong('colours, copies, finds and wraps folded code in a list, and colours files', async () => {
+it('colours, copies, finds and wraps folded code in a list, and colours files', async () => {
   const lines = Array.from({ length: 40 }, (_, i) => `if ready: print("${'wide '.repeat(40)}line${i}x")`);
   const text = `# Q&amp;A\n1. First\n1. Run:\n${['```py', ...lines, '```'].map((line) => `   ${line}`).join('\n')}`;
   const { page, row, button, copied } = await reader('ann', text, {
@@ -68,7 +67,7 @@ itLong('colours, copies, finds and wraps folded code in a list, and colours file
   expect(await page.getByRole('dialog').locator('[data-scope=addition]').textContent()).toBe('+new');
 });
 
-itLong('leaves code plain if its grammar does not load', async () => {
+it('leaves code plain if its grammar does not load', async () => {
   const { page, row, say } = await reader('eve', 'Hello');
   await page
     .context()
@@ -99,35 +98,32 @@ it('shows where a link leads, and asks before opening a misleading one', async (
   expect(await page.evaluate('window.opened')).toBe(href);
 });
 
-itLong('shows the path of a relative link as a tooltip', async () => {
+it('shows the path of a relative link as a tooltip', async () => {
   const { row } = await reader('finn', 'See [the guide](docs/guide.md) first');
   await expect.poll(async () => row.getByTitle('docs/guide.md').allTextContents()).toEqual(['the guide']);
 });
 
-itLong(
-  'lets only the author tick tasks, and loses neither quick ticks nor the edit of another device',
-  async () => {
-    const { person, page, other, row, stored, button } = await reader('cleo', '- [ ] theirs');
-    const box = (name: string, on = page) => on.getByRole('checkbox', { name, disabled: false });
-    await page.getByRole('checkbox', { name: 'theirs', disabled: true }).waitFor();
-    await person.say(other, '- [ ] build\n- [ ] test\n- [ ] ship');
-    await box('ship').waitFor();
-    await row.getByRole('checkbox').evaluateAll((all: { click: () => void }[]) => {
-      for (const one of all) one.click();
-    });
-    await expect.poll(stored).toContain('- [x] build\n- [x] test\n- [x] ship');
+it('lets only the author tick tasks, and loses neither quick ticks nor the edit of another device', async () => {
+  const { person, page, other, row, stored, button } = await reader('cleo', '- [ ] theirs');
+  const box = (name: string, on = page) => on.getByRole('checkbox', { name, disabled: false });
+  await page.getByRole('checkbox', { name: 'theirs', disabled: true }).waitFor();
+  await person.say(other, '- [ ] build\n- [ ] test\n- [ ] ship');
+  await box('ship').waitFor();
+  await row.getByRole('checkbox').evaluateAll((all: { click: () => void }[]) => {
+    for (const one of all) one.click();
+  });
+  await expect.poll(stored).toContain('- [x] build\n- [x] test\n- [x] ship');
 
-    const device = await browser.person();
-    await device.logIn(server().webAddress, 'cleo');
-    await device.page.goto(page.url());
-    person.nodesFail = true;
-    await box('ship', device.page).waitFor();
-    const release = await person.hold('EditMessage');
-    await box('build').click();
-    await box('ship', device.page).click();
-    await expect.poll(stored).toContain('- [x] build\n- [x] test\n- [ ] ship');
-    release();
-    await button(t('changes.keepCurrent')).waitFor();
-    expect(await stored()).toContain('- [x] build\n- [x] test\n- [ ] ship');
-  },
-);
+  const device = await browser.person();
+  await device.logIn(server().webAddress, 'cleo');
+  await device.page.goto(page.url());
+  person.nodesFail = true;
+  await box('ship', device.page).waitFor();
+  const release = await person.hold('EditMessage');
+  await box('build').click();
+  await box('ship', device.page).click();
+  await expect.poll(stored).toContain('- [x] build\n- [x] test\n- [ ] ship');
+  release();
+  await button(t('changes.keepCurrent')).waitFor();
+  expect(await stored()).toContain('- [x] build\n- [x] test\n- [ ] ship');
+});

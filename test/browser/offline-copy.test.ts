@@ -8,7 +8,6 @@ import { copied, openOperations, prepare, readsCopy } from '../testkit/browser/r
 import { named, pattern, regex, t } from '../testkit/browser/texts.js';
 import { violations } from '../testkit/browser/violations.js';
 import { connect, join } from '../testkit/client/api-client.js';
-import { itLong } from '../testkit/runner/how-often.js';
 import { ServerProcess } from '../testkit/server/server-process.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
@@ -139,53 +138,50 @@ it("keeps an urgent message's banner through a reload while no server responds, 
   await expect.poll(async () => page.evaluate(countCached)).toBe(0);
 });
 
-itLong(
-  'follows what changed while the page was closed, in one tab, and ends with a revoked login',
-  async () => {
-    const server = await ServerProcess.start(await temporaryFolder(), {
-      config: { host: '127.0.0.1', web_port: 0 },
-    });
-    const { client, ann, asAnn, ben, group, operations, pinned, old, open } = await prepare(
-      browser,
-      server,
-      55,
-    );
-    const [left, deleted] = [await group('Left'), await group('Deleted')];
-    for (const one of [left, deleted]) await one.say('confidential');
-    const [typo, mistake] = [await operations.say('a typo'), await operations.say('a mistake')];
-    await open();
-    await copied(ann.page, ['call the owner', 'a typo', 'confidential'], ['"missing"']);
-    await ann.closeTab();
-    await client.messages.pinMessage({ ...pinned, remove: true }, ben);
-    await client.messages.pinMessage(old, ben);
-    await client.messages.editMessage({ ...typo, text: 'corrected', clientEditId: 'edit' }, ben);
-    await client.messages.deleteMessages(
-      { conversationId: mistake.conversationId, seqs: [mistake.seq], forEveryone: true },
-      ben,
-    );
-    await client.conversations.removeMember({ conversationId: left.conversationId, username: 'ann' }, ben);
-    await client.conversations.deleteGroup({ conversationId: deleted.conversationId }, ben);
-    await operations.say('meanwhile');
-    const requests = ann.calls.record('ListMessages', 'ListPinned', 'MarkRead');
-    await open();
-    const second = await ann.context.newPage();
-    await second.goto(server.webAddress);
-    await copied(
-      second,
-      ['an old checklist', 'corrected', 'meanwhile'],
-      ['call the owner', 'a typo', 'a mistake', 'confidential'],
-    );
-    await ann.page.close();
-    ann.page = second;
-    await operations.say('for the second tab');
-    await copied(second, ['for the second tab']);
-    expect(requests().map(({ method }) => method)).toEqual(['ListPinned']);
-    await client.sessions.logout({}, asAnn);
-    await eventually('the copy is erased', async () => (await offlineCopy(second)) === '');
-  },
-);
+it('follows what changed while the page was closed, in one tab, and ends with a revoked login', async () => {
+  const server = await ServerProcess.start(await temporaryFolder(), {
+    config: { host: '127.0.0.1', web_port: 0 },
+  });
+  const { client, ann, asAnn, ben, group, operations, pinned, old, open } = await prepare(
+    browser,
+    server,
+    55,
+  );
+  const [left, deleted] = [await group('Left'), await group('Deleted')];
+  for (const one of [left, deleted]) await one.say('confidential');
+  const [typo, mistake] = [await operations.say('a typo'), await operations.say('a mistake')];
+  await open();
+  await copied(ann.page, ['call the owner', 'a typo', 'confidential'], ['"missing"']);
+  await ann.closeTab();
+  await client.messages.pinMessage({ ...pinned, remove: true }, ben);
+  await client.messages.pinMessage(old, ben);
+  await client.messages.editMessage({ ...typo, text: 'corrected', clientEditId: 'edit' }, ben);
+  await client.messages.deleteMessages(
+    { conversationId: mistake.conversationId, seqs: [mistake.seq], forEveryone: true },
+    ben,
+  );
+  await client.conversations.removeMember({ conversationId: left.conversationId, username: 'ann' }, ben);
+  await client.conversations.deleteGroup({ conversationId: deleted.conversationId }, ben);
+  await operations.say('meanwhile');
+  const requests = ann.calls.record('ListMessages', 'ListPinned', 'MarkRead');
+  await open();
+  const second = await ann.context.newPage();
+  await second.goto(server.webAddress);
+  await copied(
+    second,
+    ['an old checklist', 'corrected', 'meanwhile'],
+    ['call the owner', 'a typo', 'a mistake', 'confidential'],
+  );
+  await ann.page.close();
+  ann.page = second;
+  await operations.say('for the second tab');
+  await copied(second, ['for the second tab']);
+  expect(requests().map(({ method }) => method)).toEqual(['ListPinned']);
+  await client.sessions.logout({}, asAnn);
+  await eventually('the copy is erased', async () => (await offlineCopy(second)) === '');
+});
 
-itLong('can be switched off, and gives its space to the outbox', async () => {
+it('can be switched off, and gives its space to the outbox', async () => {
   const server = await ServerProcess.start(await temporaryFolder(), {
     config: { host: '127.0.0.1', web_port: 0 },
   });

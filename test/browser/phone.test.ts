@@ -7,7 +7,6 @@ import { menuEntry } from '../testkit/browser/message-menu.js';
 import { named, pattern, regex, t } from '../testkit/browser/texts.js';
 import { connect, join, login } from '../testkit/client/api-client.js';
 import { shared } from '../testkit/lifetime.js';
-import { itLong } from '../testkit/runner/how-often.js';
 import { startServer } from '../testkit/server/running-server.js';
 
 const browser = TestBrowser.use({ motion: true });
@@ -104,7 +103,7 @@ it('closes what lies over the page by the way back, and leaves a conversation fo
   expect(await row.isVisible()).toBe(true);
 });
 
-itLong('stays on a page that is opened while a dialog is still closing', async () => {
+it('stays on a page that is opened while a dialog is still closing', async () => {
   const { page, row, field } = await holder('dora', 1);
   await row.tap();
   await field.waitFor();
@@ -129,7 +128,7 @@ itLong('stays on a page that is opened while a dialog is still closing', async (
   await field.waitFor();
 });
 
-itLong('goes on showing the newest message above a text that grows', async () => {
+it('goes on showing the newest message above a text that grows', async () => {
   const { page, row, field, said } = await holder('ben', 30);
   await row.tap();
   const newest = said('news 30');
@@ -160,7 +159,7 @@ itLong('goes on showing the newest message above a text that grows', async () =>
   await toNewest.waitFor({ state: 'detached' });
 });
 
-itLong('calls nothing new in a conversation that begins before the eyes of the reader', async () => {
+it('calls nothing new in a conversation that begins before the eyes of the reader', async () => {
   const { page, person } = await holder('eve', 0);
   const client = connect(server().address);
   const caller = await join(client, 'first');
@@ -177,7 +176,7 @@ itLong('calls nothing new in a conversation that begins before the eyes of the r
   expect(await page.getByText(t('conversation.newOnes'), { exact: true }).count()).toBe(0);
 });
 
-itLong('shows the whole menu of a message, below the name of the conversation', async () => {
+it('shows the whole menu of a message, below the name of the conversation', async () => {
   const { page, row, said } = await holder('cleo', 12);
   await row.tap();
   // Among them is one with just enough room above it, if the menu covered the name.
@@ -198,7 +197,7 @@ itLong('shows the whole menu of a message, below the name of the conversation', 
   }
 });
 
-itLong('opens the menu of a message by a long press on a name in it, too', async () => {
+it('opens the menu of a message by a long press on a name in it, too', async () => {
   const client = connect(server().address);
   const friend = await join(client, 'fay-friend');
   await join(client, 'fay-other');
@@ -241,7 +240,7 @@ itLong('opens the menu of a message by a long press on a name in it, too', async
   await page.getByRole('dialog', named('profile.of', { name: 'fay-friend' })).waitFor();
 });
 
-itLong('shows what was done where it does not cover the newest message', async () => {
+it('shows what was done where it does not cover the newest message', async () => {
   const { page, row, said } = await holder('gil', 12);
   await row.tap();
   await said('news 12').tap();

@@ -13,7 +13,6 @@ import { named, regex, t } from '../testkit/browser/texts.js';
 import { violations } from '../testkit/browser/violations.js';
 import { connect, join, login } from '../testkit/client/api-client.js';
 import { lifetime, shared } from '../testkit/lifetime.js';
-import { itLong } from '../testkit/runner/how-often.js';
 import { startServer } from '../testkit/server/running-server.js';
 
 const browser = TestBrowser.use({ intercepts: true });
@@ -146,7 +145,7 @@ it('sends a poll with a text, and counts reactions as votes', async () => {
   await expect.poll(counts).toEqual({ '1️⃣': 1, '2️⃣': 2, '👍': 1 });
 });
 
-itLong('only closes a menu with a tap on a poll or a reaction', async () => {
+it('only closes a menu with a tap on a poll or a reaction', async () => {
   // High enough for the poll to be seen above the menu.
   const tall = { viewport: { ...phone, height: 1_600 }, isMobile: true, hasTouch: true };
   const { page, client, friend, conversationId, button } = await inGroup('tapper', tall);
@@ -173,114 +172,106 @@ itLong('only closes a menu with a tap on a poll or a reaction', async () => {
   await expect.poll(counts).toEqual(['2️⃣ 1', '👍 1']);
 });
 
-itLong(
-  'keeps one vote in a poll with a single choice, and ticks the poll twice once it is read',
-  async () => {
-    const { person, page, client, friend, conversationId, last, button } = await inGroup('eve', {
-      layout: 'bubbles',
-    });
-    await client.conversations.updateGroup({ conversationId, readReceipts: ReadReceipts.OPTIONAL }, friend);
-    await button(t('messages.poll.create')).click();
-    await page.getByLabel(t('messages.poll.question'), { exact: true }).and(page.locator(':focus')).waitFor();
-    await page.keyboard.type('Lunch?\nPizza\nSoup');
-    await page.getByRole('checkbox', { name: t('messages.poll.several'), checked: true }).click();
-    // The first question about readers waits until there is one.
-    const release = await person.hold('ListReaders');
-    await button(t('messages.poll.send')).click();
-    const option = (name: string, checked: boolean) => page.getByRole('radio', { name, checked });
-    const votes = async () => (await last())?.reactions.map(({ emoji }) => emoji);
-    // The first clicks only close the menu and the emoji. If they voted, the next one would not find the option.
-    await option(`Pizza ${votesText(0)}`, false)
-      .and(page.locator(':enabled'))
-      .waitFor();
-    await button(t('list.account', { username: 'eve' })).click();
-    await page.getByRole('menu').waitFor();
-    await page.getByRole('menuitem').first().hover();
-    await option(`Pizza ${votesText(0)}`, false).click();
-    await page.getByRole('menu').waitFor({ state: 'detached' });
-    await emojiButton(page).click();
-    await page.getByRole('dialog').getByRole('searchbox').hover();
-    await option(`Pizza ${votesText(0)}`, false).click();
-    await page.getByRole('dialog').waitFor({ state: 'detached' });
-    await option(`Pizza ${votesText(0)}`, false).click();
-    await expect.poll(votes).toEqual(['1️⃣']);
-    await option(`Soup ${votesText(0)}`, false).press('Space');
-    await expect.poll(votes).toEqual(['2️⃣']);
-    await option(`Pizza ${votesText(0)}`, false).waitFor();
-    const { text, seq = 0n } = (await last()) ?? {};
-    expect(text).toBe('🔘 Lunch?\n1️⃣ Pizza\n2️⃣ Soup');
-    await client.conversations.markRead({ conversationId, seq }, friend);
-    release();
-    await page.locator('[data-row="message"]').getByText(t('messages.read'), { exact: true }).waitFor();
-    const row = page.getByRole('link', { name: regex`Crew.*${t('common.you')}: 📊 Lunch\?$` });
-    await row.getByRole('img', named('menus.ticks.read')).waitFor();
-    expect(await violations(person)).toEqual([]);
-    await option(`Soup ${votesText(1)}`, true).press('Space');
-    await expect.poll(votes).toEqual([]);
-    await option(`Soup ${votesText(0)}`, false).waitFor();
+it('keeps one vote in a poll with a single choice, and ticks the poll twice once it is read', async () => {
+  const { person, page, client, friend, conversationId, last, button } = await inGroup('eve', {
+    layout: 'bubbles',
+  });
+  await client.conversations.updateGroup({ conversationId, readReceipts: ReadReceipts.OPTIONAL }, friend);
+  await button(t('messages.poll.create')).click();
+  await page.getByLabel(t('messages.poll.question'), { exact: true }).and(page.locator(':focus')).waitFor();
+  await page.keyboard.type('Lunch?\nPizza\nSoup');
+  await page.getByRole('checkbox', { name: t('messages.poll.several'), checked: true }).click();
+  // The first question about readers waits until there is one.
+  const release = await person.hold('ListReaders');
+  await button(t('messages.poll.send')).click();
+  const option = (name: string, checked: boolean) => page.getByRole('radio', { name, checked });
+  const votes = async () => (await last())?.reactions.map(({ emoji }) => emoji);
+  // The first clicks only close the menu and the emoji. If they voted, the next one would not find the option.
+  await option(`Pizza ${votesText(0)}`, false)
+    .and(page.locator(':enabled'))
+    .waitFor();
+  await button(t('list.account', { username: 'eve' })).click();
+  await page.getByRole('menu').waitFor();
+  await page.getByRole('menuitem').first().hover();
+  await option(`Pizza ${votesText(0)}`, false).click();
+  await page.getByRole('menu').waitFor({ state: 'detached' });
+  await emojiButton(page).click();
+  await page.getByRole('dialog').getByRole('searchbox').hover();
+  await option(`Pizza ${votesText(0)}`, false).click();
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
+  await option(`Pizza ${votesText(0)}`, false).click();
+  await expect.poll(votes).toEqual(['1️⃣']);
+  await option(`Soup ${votesText(0)}`, false).press('Space');
+  await expect.poll(votes).toEqual(['2️⃣']);
+  await option(`Pizza ${votesText(0)}`, false).waitFor();
+  const { text, seq = 0n } = (await last()) ?? {};
+  expect(text).toBe('🔘 Lunch?\n1️⃣ Pizza\n2️⃣ Soup');
+  await client.conversations.markRead({ conversationId, seq }, friend);
+  release();
+  await page.locator('[data-row="message"]').getByText(t('messages.read'), { exact: true }).waitFor();
+  const row = page.getByRole('link', { name: regex`Crew.*${t('common.you')}: 📊 Lunch\?$` });
+  await row.getByRole('img', named('menus.ticks.read')).waitFor();
+  expect(await violations(person)).toEqual([]);
+  await option(`Soup ${votesText(1)}`, true).press('Space');
+  await expect.poll(votes).toEqual([]);
+  await option(`Soup ${votesText(0)}`, false).waitFor();
 
-    // The list finds it out by itself, too.
-    await page.evaluate(`location.hash = '#/'`);
-    await page.locator('#compose').waitFor({ state: 'detached' });
-    await page.reload();
-    await row.getByRole('img', named('menus.ticks.read')).waitFor();
-  },
-);
+  // The list finds it out by itself, too.
+  await page.evaluate(`location.hash = '#/'`);
+  await page.locator('#compose').waitFor({ state: 'detached' });
+  await page.reload();
+  await row.getByRole('img', named('menus.ticks.read')).waitFor();
+});
 
-itLong(
-  'opens the menu of a message where it is right-clicked, and follows the row of the list after sending',
-  async () => {
-    const { person, page, field, client, friend, own, conversationId } = await inGroup('gil');
-    const target = { case: 'conversationId' as const, value: conversationId };
-    for (const text of ['First', 'Second', 'Write to <mailto:crew@example.com> or @gils_friend'])
-      await client.messages.sendMessage({ target, text, clientMessageId: crypto.randomUUID() }, friend);
-    const said = page.locator('[data-row="message"] [data-said]');
-    const link = said.getByRole('link').first();
-    await link.waitFor();
-    await page.evaluate(
-      `addEventListener('contextmenu', (event) => (window.isOurs = event.defaultPrevented))`,
-    );
-    const isOurs = async (at: Locator, modifiers: 'Shift'[] = []) => {
-      await at.click({ button: 'right', position: { x: 8, y: 8 }, modifiers });
-      return page.evaluate('window.isOurs');
-    };
-    const [first, second] = [said.getByText('First'), said.getByText('Second')];
-    expect([await isOurs(link), await isOurs(first, ['Shift'])]).toEqual([false, false]);
-    await first.selectText();
-    expect(await isOurs(first)).toBe(false);
-    await page.evaluate('getSelection().empty()');
+it('opens the menu of a message where it is right-clicked, and follows the row of the list after sending', async () => {
+  const { person, page, field, client, friend, own, conversationId } = await inGroup('gil');
+  const target = { case: 'conversationId' as const, value: conversationId };
+  for (const text of ['First', 'Second', 'Write to <mailto:crew@example.com> or @gils_friend'])
+    await client.messages.sendMessage({ target, text, clientMessageId: crypto.randomUUID() }, friend);
+  const said = page.locator('[data-row="message"] [data-said]');
+  const link = said.getByRole('link').first();
+  await link.waitFor();
+  await page.evaluate(`addEventListener('contextmenu', (event) => (window.isOurs = event.defaultPrevented))`);
+  const isOurs = async (at: Locator, modifiers: 'Shift'[] = []) => {
+    await at.click({ button: 'right', position: { x: 8, y: 8 }, modifiers });
+    return page.evaluate('window.isOurs');
+  };
+  const [first, second] = [said.getByText('First'), said.getByText('Second')];
+  expect([await isOurs(link), await isOurs(first, ['Shift'])]).toEqual([false, false]);
+  await first.selectText();
+  expect(await isOurs(first)).toBe(false);
+  await page.evaluate('getSelection().empty()');
 
-    const menu = page.getByRole('menu');
-    expect(await isOurs(first)).toBe(true);
-    await page.locator('[data-asked]').getByText('First').waitFor();
-    const distance = async () => ((await menu.boundingBox())?.x ?? 0) - ((await first.boundingBox())?.x ?? 0);
-    await expect.poll(distance).toBeCloseTo(8, -1);
-    expect(await violations(person)).toEqual([]);
-    // Straight on to another message, beside the open menu.
-    await second.click({ button: 'right', position: { x: 2, y: 8 } });
-    await page.locator('[data-asked]').getByText('Second').waitFor();
-    await page.getByRole('menuitem', named('messages.quoteReply')).click();
-    await field.and(page.locator(':focus')).waitFor();
+  const menu = page.getByRole('menu');
+  expect(await isOurs(first)).toBe(true);
+  await page.locator('[data-asked]').getByText('First').waitFor();
+  const distance = async () => ((await menu.boundingBox())?.x ?? 0) - ((await first.boundingBox())?.x ?? 0);
+  await expect.poll(distance).toBeCloseTo(8, -1);
+  expect(await violations(person)).toEqual([]);
+  // Straight on to another message, beside the open menu.
+  await second.click({ button: 'right', position: { x: 2, y: 8 } });
+  await page.locator('[data-asked]').getByText('Second').waitFor();
+  await page.getByRole('menuitem', named('messages.quoteReply')).click();
+  await field.and(page.locator(':focus')).waitFor();
 
-    await page.setViewportSize({ width: 1_280, height: 420 });
-    for (const letter of 'ABCDEFG') await client.conversations.createGroup({ title: `A${letter}` }, own);
-    const list = page.getByRole('navigation', named('list.conversations'));
-    const row = list.locator('[aria-posinset="9"]').filter({ hasText: 'Crew' });
-    await row.waitFor();
-    await list.getByRole('link', named('list.unreadView')).scrollIntoViewIfNeeded();
-    const below = async () => {
-      const [own, frame] = [await row.boundingBox(), await list.boundingBox()];
-      return own && frame ? own.y + own.height - frame.y - frame.height : NaN;
-    };
-    expect(await below()).toBeGreaterThan(0);
-    await field.fill('Here');
-    await field.press('Enter');
-    await page.locator('[data-row="message"]').filter({ hasText: 'Here' }).getByText('Second').waitFor();
-    await expect.poll(below).toBeLessThan(1);
-  },
-);
+  await page.setViewportSize({ width: 1_280, height: 420 });
+  for (const letter of 'ABCDEFG') await client.conversations.createGroup({ title: `A${letter}` }, own);
+  const list = page.getByRole('navigation', named('list.conversations'));
+  const row = list.locator('[aria-posinset="9"]').filter({ hasText: 'Crew' });
+  await row.waitFor();
+  await list.getByRole('link', named('list.unreadView')).scrollIntoViewIfNeeded();
+  const below = async () => {
+    const [own, frame] = [await row.boundingBox(), await list.boundingBox()];
+    return own && frame ? own.y + own.height - frame.y - frame.height : NaN;
+  };
+  expect(await below()).toBeGreaterThan(0);
+  await field.fill('Here');
+  await field.press('Enter');
+  await page.locator('[data-row="message"]').filter({ hasText: 'Here' }).getByText('Second').waitFor();
+  await expect.poll(below).toBeLessThan(1);
+});
 
-itLong('asks again for the settings of calls', async () => {
+it('asks again for the settings of calls', async () => {
   const { person, page, button } = await inGroup('fay');
   person.nodesFail = true;
   await button(t('calls.voiceCall')).waitFor();
@@ -293,7 +284,7 @@ itLong('asks again for the settings of calls', async () => {
   await button(t('calls.voiceCall')).waitFor();
 });
 
-itLong('shows a draft as it will look, and gives it the width of a phone', async () => {
+it('shows a draft as it will look, and gives it the width of a phone', async () => {
   const { site } = world();
   const small = { viewport: { width: 320, height: 568 }, isMobile: true, hasTouch: true };
   const { person, page, field, last, button } = await inGroup('bea', small);
@@ -322,7 +313,7 @@ itLong('shows a draft as it will look, and gives it the width of a phone', async
   expect(await width()).toBeGreaterThan(280);
 });
 
-itLong('keeps the edit of a scheduled message that is sent meanwhile', async () => {
+it('keeps the edit of a scheduled message that is sent meanwhile', async () => {
   const { person, page, client, own, conversationId, button } = await inGroup('cleo');
   const dialog = page.getByRole('dialog');
   const target = { case: 'conversationId' as const, value: conversationId };
@@ -355,7 +346,7 @@ itLong('keeps the edit of a scheduled message that is sent meanwhile', async () 
   await expect.poll(async () => button(t('messages.scheduled.sendNow')).count()).toBe(0);
 });
 
-itLong('names each suggested emoji in German and by its code', async () => {
+it('names each suggested emoji in German and by its code', async () => {
   const { page, field } = await inGroup('dora');
   await page.evaluate(`localStorage['holdfast/language'] = 'de'`);
   await page.setViewportSize({ width: 320, height: 568 });
@@ -367,7 +358,7 @@ itLong('names each suggested emoji in German and by its code', async () => {
   for (const row of await page.getByRole('option').allTextContents()) expect(row).toMatch(/^\S+ [^:].* :.+:/);
 });
 
-itLong('keeps a begun poll until it is cancelled, and lets no name or code turn a line', async () => {
+it('keeps a begun poll until it is cancelled, and lets no name or code turn a line', async () => {
   const { page, client, friend, conversationId, button } = await inGroup('rina');
   const question = page.getByLabel(t('messages.poll.question'), { exact: true });
   const open = async () => {
@@ -397,7 +388,7 @@ itLong('keeps a begun poll until it is cancelled, and lets no name or code turn 
   expect(beginsAtRight).toEqual(lines.map(() => true));
 });
 
-itLong('keeps Latin texts whole in a mirrored page, and has members and links in the details', async () => {
+it('keeps Latin texts whole in a mirrored page, and has members and links in the details', async () => {
   const { person, page, field, client, friend, conversationId, button } = await inGroup('lina', {
     viewport: phone,
   });

@@ -5,7 +5,6 @@ import { TestBrowser, type PersonOptions } from '../testkit/browser/browser.js';
 import { named, pattern, t } from '../testkit/browser/texts.js';
 import { connect, join } from '../testkit/client/api-client.js';
 import { shared } from '../testkit/lifetime.js';
-import { itLong } from '../testkit/runner/how-often.js';
 import { startServer } from '../testkit/server/running-server.js';
 
 const browser = TestBrowser.use();
@@ -65,7 +64,7 @@ it('copies exactly what was said, whole, in part and over several messages', asy
   expect(await copied()).toBe(said.join('\n'));
 });
 
-itLong('writes an emoji as if it was typed, and shows it in colours', async () => {
+it('writes an emoji as if it was typed, and shows it in colours', async () => {
   const { page, field } = await reader('painter', ['😀']);
   const pick = async () => {
     await emojiButton(page).click();
@@ -98,7 +97,7 @@ const paintsInColour = `(async () => {
   return data.some((red, at) => at % 4 === 0 && Math.abs(red - data[at + 2]) > 60);
 })()`;
 
-itLong('finds everybody without a letter, and notes to oneself', async () => {
+it('finds everybody without a letter, and notes to oneself', async () => {
   const { page } = await reader('finder', []);
   const find = page.getByRole('searchbox', named('list.findAll'));
   const people = page.getByRole('navigation', named('finding.peopleAndGroups'));
@@ -114,7 +113,7 @@ itLong('finds everybody without a letter, and notes to oneself', async () => {
   await page.getByRole('textbox', named('conversation.messageToYourself')).waitFor();
 });
 
-itLong('closes what lies over a page when another one is shown', async () => {
+it('closes what lies over a page when another one is shown', async () => {
   const { page } = await reader('walker', []);
   await page.keyboard.press('Control+/');
   await page.getByRole('dialog', named('shortcuts.title')).waitFor();
@@ -128,7 +127,7 @@ itLong('closes what lies over a page when another one is shown', async () => {
   await page.getByRole('menu').waitFor({ state: 'detached' });
 });
 
-itLong('says no longer what is wrong with a field when it is right', async () => {
+it('says no longer what is wrong with a field when it is right', async () => {
   const { page } = await browser.person();
   await page.goto(server().webAddress);
   await page.getByRole('button', named('welcome.makeAccount')).click();
@@ -147,13 +146,13 @@ itLong('says no longer what is wrong with a field when it is right', async () =>
   await name.and(page.locator(':focus')).waitFor();
 });
 
-itLong('takes a username with the spaces that the keyboards of phones add', async () => {
+it('takes a username with the spaces that the keyboards of phones add', async () => {
   const [here, elsewhere] = [await browser.person(), await browser.person()];
   await here.signUpOnPage(server().webAddress, 'spacer ');
   await elsewhere.logIn(server().webAddress, ' spacer ');
 });
 
-itLong('has icons for browsers and home screens that take no drawing', async () => {
+it('has icons for browsers and home screens that take no drawing', async () => {
   const { page } = await browser.person();
   await page.goto(server().webAddress);
   const { icons } = (await (await fetch(`${server().webAddress}/manifest.webmanifest`)).json()) as {

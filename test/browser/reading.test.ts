@@ -9,7 +9,6 @@ import { named, pattern, regex, t } from '../testkit/browser/texts.js';
 import { titleCount } from '../testkit/browser/title-count.js';
 import { connect, join, login } from '../testkit/client/api-client.js';
 import { shared } from '../testkit/lifetime.js';
-import { itLong } from '../testkit/runner/how-often.js';
 import { startServer } from '../testkit/server/running-server.js';
 
 const browser = TestBrowser.use({ intercepts: true });
@@ -72,37 +71,32 @@ it('leaves unread what an answer has jumped over, and leads back to it', async (
   await expect.poll(() => titleCount(page)).toBe(0);
 });
 
-itLong(
-  'counts as read what has passed at the end before an answer, also if nobody touched the page meanwhile',
-  async () => {
-    const { client, person, page, from } = await reader('ida');
-    await client.accounts.createAccount({ username: 'ida', password: 'correct horse' });
-    const jon = await from('jon');
-    await jon.send('first');
-    await page.clock.install();
-    // A part of the page that arrives late is no sign that somebody is there.
-    let release: () => void = () => undefined;
-    const released = new Promise<void>((resolve) => (release = resolve));
-    await person.context.route('**/notifications-*.js', async (route) =>
-      released.then(() => route.continue()),
-    );
-    await person.logIn(server().webAddress, 'ida');
-    await page.getByRole('link', { name: /^jon/ }).click();
-    await person.messages('jon').getByText('first', { exact: true }).waitFor();
-    await expect.poll(() => titleCount(page)).toBe(0);
-    // Ida only reads for more than a minute.
-    await page.clock.fastForward('01:10');
-    release();
-    await backgroundParts(page);
-    for (let i = 1; i <= 60; i += 1) await jon.send(`news ${i}`);
-    await person.messages('jon').getByText('news 60', { exact: true }).waitFor();
-    await expect.poll(() => titleCount(page)).toBe(60);
-    await person.say('jon', 'I agree');
-    await expect.poll(() => titleCount(page)).toBe(0);
-  },
-);
+it('counts as read what has passed at the end before an answer, also if nobody touched the page meanwhile', async () => {
+  const { client, person, page, from } = await reader('ida');
+  await client.accounts.createAccount({ username: 'ida', password: 'correct horse' });
+  const jon = await from('jon');
+  await jon.send('first');
+  await page.clock.install();
+  // A part of the page that arrives late is no sign that somebody is there.
+  let release: () => void = () => undefined;
+  const released = new Promise<void>((resolve) => (release = resolve));
+  await person.context.route('**/notifications-*.js', async (route) => released.then(() => route.continue()));
+  await person.logIn(server().webAddress, 'ida');
+  await page.getByRole('link', { name: /^jon/ }).click();
+  await person.messages('jon').getByText('first', { exact: true }).waitFor();
+  await expect.poll(() => titleCount(page)).toBe(0);
+  // Ida only reads for more than a minute.
+  await page.clock.fastForward('01:10');
+  release();
+  await backgroundParts(page);
+  for (let i = 1; i <= 60; i += 1) await jon.send(`news ${i}`);
+  await person.messages('jon').getByText('news 60', { exact: true }).waitFor();
+  await expect.poll(() => titleCount(page)).toBe(60);
+  await person.say('jon', 'I agree');
+  await expect.poll(() => titleCount(page)).toBe(0);
+});
 
-itLong('counts nothing that was taken back, also after a reload', async () => {
+it('counts nothing that was taken back, also after a reload', async () => {
   const { client, person, page, from } = await reader('cat');
   await person.signUp(server().webAddress, 'cat');
   const dan = await from('dan');
@@ -124,7 +118,7 @@ const firstInSight = `(() => {
   return [Number(first.dataset.seq), first.getBoundingClientRect().top - top];
 })()`;
 
-itLong('returns to where somebody was reading, and on another device to the first new message', async () => {
+it('returns to where somebody was reading, and on another device to the first new message', async () => {
   const { person, page, from } = await reader('gil');
   await person.signUp(server().webAddress, 'gil');
   const [hal, ivy] = [await from('hal'), await from('ivy')];
@@ -182,7 +176,7 @@ itLong('returns to where somebody was reading, and on another device to the firs
   expect(first?.y).toBeLessThan(300);
 });
 
-itLong('names days anew after midnight, and leads to what is unread further down', async () => {
+it('names days anew after midnight, and leads to what is unread further down', async () => {
   const { client, person, page, from } = await reader('eve', { viewport: { width: 1_280, height: 480 } });
   await client.accounts.createAccount({ username: 'eve', password: 'correct horse' });
   for (let i = 1; i <= 14; i += 1) await (await from(`friend${i}`)).send(`hello ${i}`);
@@ -202,7 +196,7 @@ itLong('names days anew after midnight, and leads to what is unread further down
   await list.getByRole('link', { name: /^friend14/ }).waitFor();
 });
 
-itLong('says what others have read who have looked, and in a group who they are', async () => {
+it('says what others have read who have looked, and in a group who they are', async () => {
   const { client, person: fay, page } = await reader('fay', { layout: 'bubbles' });
   await fay.signUp(server().webAddress, 'fay');
   const gus = await browser.person();
@@ -264,7 +258,7 @@ itLong('says what others have read who have looked, and in a group who they are'
     .waitFor();
 });
 
-itLong('shows each line in the direction of its own words', async () => {
+it('shows each line in the direction of its own words', async () => {
   const { person, page, from } = await reader('noa');
   await person.signUp(server().webAddress, 'noa');
   const dov = await from('dov');
@@ -291,7 +285,7 @@ itLong('shows each line in the direction of its own words', async () => {
   expect(Math.max(...beside)).toBeLessThan(3);
 });
 
-itLong.each([
+it.each([
   { name: 'all-read', unread: 0, missed: 60, hours: 0 },
   { name: 'two-unread', unread: 2, missed: 58, hours: 0 },
   { name: 'next-day', unread: 0, missed: 60, hours: 30 },

@@ -9,7 +9,6 @@ import { violations } from '../testkit/browser/violations.js';
 import { connect, join, login, password } from '../testkit/client/api-client.js';
 import { picture as photo } from '../testkit/data/media.js';
 import { shared } from '../testkit/lifetime.js';
-import { itLong } from '../testkit/runner/how-often.js';
 import { startServer } from '../testkit/server/running-server.js';
 
 const browser = TestBrowser.use({ intercepts: true });
@@ -134,7 +133,7 @@ it('schedules a text once, keeps it until then, and changes, sends and deletes i
   expect(await ben.field('ann').inputValue()).toBe('Thanks');
 });
 
-itLong('makes, sends, collects and removes a sticker, and removes the text of a picture', async () => {
+it('makes, sends, collects and removes a sticker, and removes the text of a picture', async () => {
   const [cleo, dan] = await talking('cleo', 'dan', { layout: 'bubbles' });
   const { page } = cleo;
   const drawing = `<svg width="1024" height="800"><circle cx="512" cy="400" r="380" fill="orange"/></svg>`;
@@ -227,7 +226,7 @@ itLong('makes, sends, collects and removes a sticker, and removes the text of a 
   await expect.poll(() => own.count()).toBe(2);
 });
 
-itLong('shows a seen picture without a server, and erases it with its message and at logout', async () => {
+it('shows a seen picture without a server, and erases it with its message and at logout', async () => {
   const eve = await browser.person();
   const { page } = eve;
   const client = connect(server().address);
@@ -276,7 +275,7 @@ itLong('shows a seen picture without a server, and erases it with its message an
   await expect.poll(kept).toEqual([]);
 });
 
-itLong('asks before it schedules @all, schedules answers in threads, and refuses files', async () => {
+it('asks before it schedules @all, schedules answers in threads, and refuses files', async () => {
   const gus = await browser.person();
   const { page } = gus;
   const client = connect(server().address);

@@ -4,7 +4,6 @@ import { named, t } from '../testkit/browser/texts.js';
 import { violations } from '../testkit/browser/violations.js';
 import { connect, join, type ApiClient } from '../testkit/client/api-client.js';
 import { shared } from '../testkit/lifetime.js';
-import { itLong } from '../testkit/runner/how-often.js';
 import { startServer } from '../testkit/server/running-server.js';
 
 const browser = TestBrowser.use({ intercepts: true });
@@ -135,31 +134,28 @@ const isLeftToBrowser = `document.activeElement.dispatchEvent(
   new KeyboardEvent('keydown', { key: 'f', code: 'KeyF', ctrlKey: true, bubbles: true, cancelable: true }),
 )`;
 
-itLong(
-  'returns to the results as they were on a phone, and finds people on servers that cannot search',
-  async () => {
-    const cleo = await browser.person({ viewport: phone, isMobile: true, hasTouch: true });
-    const { page } = cleo;
-    await cleo.signUp(server().webAddress, 'cleo');
-    await talk(connect(server().address), 'windy', ['cleo']);
-    const find = page.getByRole('searchbox', named('list.findAll'));
-    const hits = page.getByRole('navigation', named('search.messagesFound')).getByRole('link');
-    await find.fill('wind');
-    await hits.first().waitFor();
-    // More follow at the end.
-    const old = hits.filter({ hasText: /wind 0$/ });
-    await expect
-      .poll(async () => {
-        await page.evaluate(`document.querySelector('[data-side-list]').scrollBy(0, 100_000)`);
-        return old.count();
-      })
-      .toBe(1);
-    await old.scrollIntoViewIfNeeded();
-    const place = await old.boundingBox();
-    await old.tap();
-    await page.locator('[data-row=message]').getByText('nothing but wind 0').waitFor();
-    await page.getByRole('link', named('common.backToConversations')).tap();
-    await old.waitFor();
-    await expect.poll(() => old.boundingBox()).toEqual(place);
-  },
-);
+it('returns to the results as they were on a phone, and finds people on servers that cannot search', async () => {
+  const cleo = await browser.person({ viewport: phone, isMobile: true, hasTouch: true });
+  const { page } = cleo;
+  await cleo.signUp(server().webAddress, 'cleo');
+  await talk(connect(server().address), 'windy', ['cleo']);
+  const find = page.getByRole('searchbox', named('list.findAll'));
+  const hits = page.getByRole('navigation', named('search.messagesFound')).getByRole('link');
+  await find.fill('wind');
+  await hits.first().waitFor();
+  // More follow at the end.
+  const old = hits.filter({ hasText: /wind 0$/ });
+  await expect
+    .poll(async () => {
+      await page.evaluate(`document.querySelector('[data-side-list]').scrollBy(0, 100_000)`);
+      return old.count();
+    })
+    .toBe(1);
+  await old.scrollIntoViewIfNeeded();
+  const place = await old.boundingBox();
+  await old.tap();
+  await page.locator('[data-row=message]').getByText('nothing but wind 0').waitFor();
+  await page.getByRole('link', named('common.backToConversations')).tap();
+  await old.waitFor();
+  await expect.poll(() => old.boundingBox()).toEqual(place);
+});

@@ -9,7 +9,6 @@ import { titleCount } from '../testkit/browser/title-count.js';
 import { violations } from '../testkit/browser/violations.js';
 import { TalkingGroup } from '../testkit/client/talking-group.js';
 import { shared } from '../testkit/lifetime.js';
-import { itLong } from '../testkit/runner/how-often.js';
 import { startServer } from '../testkit/server/running-server.js';
 
 const browser = TestBrowser.use();
@@ -21,91 +20,85 @@ const unreadMark = regex`${t('list.unread')}|${pattern('list.threadsWithNews')}`
 const inThread = (page: Page) => rowsOf(page, t('threads.messages'));
 const isFocused = async (locator: Locator) => locator.and(locator.page().locator(':focus')).waitFor();
 
-itLong(
-  'leads somebody who is back after a day through five talks of thirty people, until no badge is left',
-  async () => {
-    const ann = await browser.person({ layout: 'bubbles' });
-    await ann.signUp(server().webAddress, 'ann');
-    const people = Array.from({ length: 29 }, (_, i) => `p${i}`);
-    const group = await TalkingGroup.create(server().address, 'Club', people, ['ann']);
-    const conversationId = group.id;
-    let turn = 0;
-    const anybody = () => people[(turn += 1) % people.length] ?? '';
-    // She has begun one, is mentioned in one, follows one, answers in one, and will be mentioned in an answer to the last.
-    const roots = [
-      await group.say('ann', 'Route'),
-      await group.say(anybody(), 'Tents @ann'),
-      await group.say(anybody(), 'Food'),
-      await group.say(anybody(), 'Trains'),
-      await group.say(anybody(), 'Money'),
-    ];
-    const names = ['Route', 'Tents', 'Food', 'Trains', 'Money'];
-    const talk = async (from: number, to: number, talks: readonly number[]) => {
-      for (let i = from; i < to; i += 1)
-        for (const at of talks) await group.say(anybody(), `${names[at]} ${i}.`, { threadSeq: roots[at] });
-    };
-    await group.as('ann').threads.follow({ conversationId, threadSeq: roots[2] ?? 0 });
-    await group.say('ann', 'By train', { threadSeq: roots[3] });
-    await talk(0, 3, [0, 1, 2, 3, 4]);
-    const seq = await group.say(anybody(), 'Good night');
-    await group.as('ann').markRead({ conversationId, seq });
-    await ann.page.getByRole('link', { name: /Club.*Good night/ }).click();
-    await rowsOf(ann.page, t('conversation.messagesIn', { name: 'Club' }))
-      .getByRole('link', { name: t('threads.answers', { count: 4 }) })
-      .waitFor();
-    await ann.closeTab();
+it('leads somebody who is back after a day through five talks of thirty people, until no badge is left', async () => {
+  const ann = await browser.person({ layout: 'bubbles' });
+  await ann.signUp(server().webAddress, 'ann');
+  const people = Array.from({ length: 29 }, (_, i) => `p${i}`);
+  const group = await TalkingGroup.create(server().address, 'Club', people, ['ann']);
+  const conversationId = group.id;
+  let turn = 0;
+  const anybody = () => people[(turn += 1) % people.length] ?? '';
+  // She has begun one, is mentioned in one, follows one, answers in one, and will be mentioned in an answer to the last.
+  const roots = [
+    await group.say('ann', 'Route'),
+    await group.say(anybody(), 'Tents @ann'),
+    await group.say(anybody(), 'Food'),
+    await group.say(anybody(), 'Trains'),
+    await group.say(anybody(), 'Money'),
+  ];
+  const names = ['Route', 'Tents', 'Food', 'Trains', 'Money'];
+  const talk = async (from: number, to: number, talks: readonly number[]) => {
+    for (let i = from; i < to; i += 1)
+      for (const at of talks) await group.say(anybody(), `${names[at]} ${i}.`, { threadSeq: roots[at] });
+  };
+  await group.as('ann').threads.follow({ conversationId, threadSeq: roots[2] ?? 0 });
+  await group.say('ann', 'By train', { threadSeq: roots[3] });
+  await talk(0, 3, [0, 1, 2, 3, 4]);
+  const seq = await group.say(anybody(), 'Good night');
+  await group.as('ann').markRead({ conversationId, seq });
+  await ann.page.getByRole('link', { name: /Club.*Good night/ }).click();
+  await rowsOf(ann.page, t('conversation.messagesIn', { name: 'Club' }))
+    .getByRole('link', { name: t('threads.answers', { count: 4 }) })
+    .waitFor();
+  await ann.closeTab();
 
-    await group.say(anybody(), 'Money, @ann?', { threadSeq: roots[4] });
-    await talk(3, 6, [0, 1, 2, 3, 4]);
-    await group.say(anybody(), 'Good morning @ann');
-    // More than a page of the first talk.
-    await talk(6, 70, [0]);
-    const { page } = ann;
-    await page.addInitScript('{ const { now } = Date; Date.now = () => now() + 25 * 3_600_000; }');
-    await page.goto(server().webAddress);
-    const row = page.getByRole('navigation', named('list.conversations')).getByRole('link', { name: /Club/ });
-    await row.getByText(`5 ${t('list.threadsWithNews', { count: 5 })}`).waitFor();
-    await expect.poll(() => titleCount(page)).toBe(6);
-    await row.click();
-    const main = rowsOf(page, t('conversation.messagesIn', { name: 'Club' }));
-    await main
-      .getByRole('link', { name: regex`${t('threads.answers', { count: 70 })}.*67 ${t('list.unread')}` })
-      .waitFor();
-    await expect.poll(() => main.count()).toBe(7);
+  await group.say(anybody(), 'Money, @ann?', { threadSeq: roots[4] });
+  await talk(3, 6, [0, 1, 2, 3, 4]);
+  await group.say(anybody(), 'Good morning @ann');
+  // More than a page of the first talk.
+  await talk(6, 70, [0]);
+  const { page } = ann;
+  await page.addInitScript('{ const { now } = Date; Date.now = () => now() + 25 * 3_600_000; }');
+  await page.goto(server().webAddress);
+  const row = page.getByRole('navigation', named('list.conversations')).getByRole('link', { name: /Club/ });
+  await row.getByText(`5 ${t('list.threadsWithNews', { count: 5 })}`).waitFor();
+  await expect.poll(() => titleCount(page)).toBe(6);
+  await row.click();
+  const main = rowsOf(page, t('conversation.messagesIn', { name: 'Club' }));
+  await main
+    .getByRole('link', { name: regex`${t('threads.answers', { count: 70 })}.*67 ${t('list.unread')}` })
+    .waitFor();
+  await expect.poll(() => main.count()).toBe(7);
 
-    await page
-      .getByRole('navigation', named('threads.withNews'))
-      .getByRole('link', { name: /Route/ })
-      .click();
-    const thread = page.getByRole('region', named('threads.thread'));
-    for (const name of names) {
-      await thread.getByRole('heading', { name }).waitFor();
-      const first = thread.locator('[data-row=new] + [data-row=message]');
-      await first.getByText(name === 'Money' ? 'Money, @ann?' : `${name} 3.`).waitFor();
-      const box = await first.boundingBox();
-      expect(box && box.y > 64 && box.y < 600).toBe(true);
-      if (name === 'Route') {
-        // What is below the screen stays unread.
-        await row.getByText(`5 ${t('list.threadsWithNews', { count: 5 })}`).waitFor();
-        await first.focus();
-        await page.keyboard.press('End');
-        await inThread(page).getByText('Route 69.').waitFor();
-        await page.locator('[data-row]:focus').getByText('Route 69.').waitFor();
-        await row.getByText(`4 ${t('list.threadsWithNews', { count: 4 })}`).waitFor();
-      }
-      if (name === 'Money') break;
-      await thread
-        .getByRole('link', { name: `${t('threads.next')} ${names[names.indexOf(name) + 1]}` })
-        .waitFor();
-      await pressAtRest(page, 'Control+.');
+  await page.getByRole('navigation', named('threads.withNews')).getByRole('link', { name: /Route/ }).click();
+  const thread = page.getByRole('region', named('threads.thread'));
+  for (const name of names) {
+    await thread.getByRole('heading', { name }).waitFor();
+    const first = thread.locator('[data-row=new] + [data-row=message]');
+    await first.getByText(name === 'Money' ? 'Money, @ann?' : `${name} 3.`).waitFor();
+    const box = await first.boundingBox();
+    expect(box && box.y > 64 && box.y < 600).toBe(true);
+    if (name === 'Route') {
+      // What is below the screen stays unread.
+      await row.getByText(`5 ${t('list.threadsWithNews', { count: 5 })}`).waitFor();
+      await first.focus();
+      await page.keyboard.press('End');
+      await inThread(page).getByText('Route 69.').waitFor();
+      await page.locator('[data-row]:focus').getByText('Route 69.').waitFor();
+      await row.getByText(`4 ${t('list.threadsWithNews', { count: 4 })}`).waitFor();
     }
-    await expect.poll(() => titleCount(page)).toBe(0);
-    await expect.poll(() => page.getByText(regex`${unreadMark}|${t('list.mentioned')}`).count()).toBe(0);
-    await expect
-      .poll(async () => (await group.as('ann').getConversation({ conversationId })).group?.threadCounts)
-      .toEqual({ unreadCount: 0, mentionCount: 0, news: { threadCount: 0, mentionCount: 0 } });
-  },
-);
+    if (name === 'Money') break;
+    await thread
+      .getByRole('link', { name: `${t('threads.next')} ${names[names.indexOf(name) + 1]}` })
+      .waitFor();
+    await pressAtRest(page, 'Control+.');
+  }
+  await expect.poll(() => titleCount(page)).toBe(0);
+  await expect.poll(() => page.getByText(regex`${unreadMark}|${t('list.mentioned')}`).count()).toBe(0);
+  await expect
+    .poll(async () => (await group.as('ann').getConversation({ conversationId })).group?.threadCounts)
+    .toEqual({ unreadCount: 0, mentionCount: 0, news: { threadCount: 0, mentionCount: 0 } });
+});
 
 it('has answers beside the conversation: written, followed, moved, found and deleted', async () => {
   const eve = await browser.person();
@@ -212,7 +205,7 @@ it('has answers beside the conversation: written, followed, moved, found and del
   expect(await page.getByText('Stray').count()).toBe(0);
 });
 
-itLong('has topics on a phone, where a thread fills the screen and what it covers stays unread', async () => {
+it('has topics on a phone, where a thread fills the screen and what it covers stays unread', async () => {
   const de = textsIn('de');
   const ida = await browser.person({ viewport: phone, isMobile: true, hasTouch: true, locale: 'de-DE' });
   const { page } = ida;

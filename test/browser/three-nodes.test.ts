@@ -12,13 +12,12 @@ import { password } from '../testkit/client/chat-user.js';
 import { untilAvailable } from '../testkit/client/until-available.js';
 import { sharedCluster } from '../testkit/cluster/shared-cluster.js';
 import { PushService } from '../testkit/external/push-service.js';
-import { itLong } from '../testkit/runner/how-often.js';
 
 const browser = TestBrowser.use();
 const withNotifications = TestBrowser.use({ whole: true });
 const three = sharedCluster(3, { push: { allowed_addresses: ['127.0.0.1'] } });
 
-itLong('opens the page again while the node that it came from is dead', async () => {
+it('opens the page again while the node that it came from is dead', async () => {
   const cluster = three();
   const [node, other] = [cluster.node(0), cluster.node(1)];
   const client = connect(other.address);
@@ -59,54 +58,51 @@ itLong('opens the page again while the node that it came from is dead', async ()
   expect(messages.map(({ text }) => text)).toEqual(['after', 'before']);
 });
 
-itLong(
-  'leaves a frozen node by itself, whether the page is idle, reloaded or not signed in yet',
-  async () => {
-    const cluster = three();
-    const [node, other] = [cluster.node(0), cluster.node(1)];
-    const joe = withToken((await createLogin(other.webAddress, 'joe')).token.text);
-    const [ida, kim] = [await browser.person({ keepsPage: true }), await browser.person()];
-    for (const person of [ida, kim]) person.nodesFail = true;
-    await ida.signUp(node.webAddress, 'ida');
-    await ida.talkTo('joe');
-    await ida.say('joe', 'before');
-    const isSent = async (text: string) =>
-      ida
-        .messages('joe')
-        .filter({ hasText: text })
-        .getByText(t('conversation.sent'), { exact: true })
-        .waitFor();
-    await isSent('before');
-    await ida.page.evaluate('navigator.serviceWorker.ready.then(() => true)');
-    await kim.page.goto(node.webAddress);
-    await kim.page.getByRole('textbox', named('common.username')).fill('joe');
-    await kim.page.getByRole('textbox', named('common.password')).fill(password);
+it('leaves a frozen node by itself, whether the page is idle, reloaded or not signed in yet', async () => {
+  const cluster = three();
+  const [node, other] = [cluster.node(0), cluster.node(1)];
+  const joe = withToken((await createLogin(other.webAddress, 'joe')).token.text);
+  const [ida, kim] = [await browser.person({ keepsPage: true }), await browser.person()];
+  for (const person of [ida, kim]) person.nodesFail = true;
+  await ida.signUp(node.webAddress, 'ida');
+  await ida.talkTo('joe');
+  await ida.say('joe', 'before');
+  const isSent = async (text: string) =>
+    ida
+      .messages('joe')
+      .filter({ hasText: text })
+      .getByText(t('conversation.sent'), { exact: true })
+      .waitFor();
+  await isSent('before');
+  await ida.page.evaluate('navigator.serviceWorker.ready.then(() => true)');
+  await kim.page.goto(node.webAddress);
+  await kim.page.getByRole('textbox', named('common.username')).fill('joe');
+  await kim.page.getByRole('textbox', named('common.password')).fill(password);
 
-    node.pause();
-    try {
-      const target = { case: 'username' as const, value: 'ida' };
-      const request = { target, text: 'Wake up', clientMessageId: 'a' };
-      // Only the comparison with other nodes asks them this. A timeout would not.
-      const pinged = ida.page.waitForRequest(`${other.webAddress}/holdfast.v1.ClusterService/Ping`);
-      await untilAvailable(async () => other.client.messages.sendMessage(request, joe));
-      await pinged;
-      await ida.messages('joe').filter({ hasText: 'Wake up' }).waitFor();
-      await ida.say('joe', 'after');
-      await isSent('after');
-      await ida.page.reload();
-      await ida.say('joe', 'reloaded');
-      await isSent('reloaded');
-      await kim.page.getByRole('button', named('common.logIn')).click();
-      await kim.loggedInAs('joe');
-      const { messages } = await untilAvailable(() => other.client.messages.listMessages({ target }, joe));
-      expect(messages.map(({ text }) => text)).toEqual(['reloaded', 'after', 'Wake up', 'before']);
-    } finally {
-      node.resume();
-    }
-  },
-);
+  node.pause();
+  try {
+    const target = { case: 'username' as const, value: 'ida' };
+    const request = { target, text: 'Wake up', clientMessageId: 'a' };
+    // Only the comparison with other nodes asks them this. A timeout would not.
+    const pinged = ida.page.waitForRequest(`${other.webAddress}/holdfast.v1.ClusterService/Ping`);
+    await untilAvailable(async () => other.client.messages.sendMessage(request, joe));
+    await pinged;
+    await ida.messages('joe').filter({ hasText: 'Wake up' }).waitFor();
+    await ida.say('joe', 'after');
+    await isSent('after');
+    await ida.page.reload();
+    await ida.say('joe', 'reloaded');
+    await isSent('reloaded');
+    await kim.page.getByRole('button', named('common.logIn')).click();
+    await kim.loggedInAs('joe');
+    const { messages } = await untilAvailable(() => other.client.messages.listMessages({ target }, joe));
+    expect(messages.map(({ text }) => text)).toEqual(['reloaded', 'after', 'Wake up', 'before']);
+  } finally {
+    node.resume();
+  }
+});
 
-itLong("acknowledges from the notification while no page is open and the page's node is dead", async () => {
+it("acknowledges from the notification while no page is open and the page's node is dead", async () => {
   const cluster = three();
   const origin = cluster.node(0).webAddress;
   const { client, webAddress } = cluster.node(1);
@@ -227,7 +223,7 @@ it('keeps what is written without a majority, through reloads, and sends it once
   expect(messages.map(({ text }) => text).reverse()).toEqual(sent);
 });
 
-itLong('shows the offline copy while the survivor is unavailable or frozen, and comes back', async () => {
+it('shows the offline copy while the survivor is unavailable or frozen, and comes back', async () => {
   const cluster = three();
   const { ann, open } = await prepare(browser, cluster.node(0), 2, true);
   const { page } = ann;

@@ -10,7 +10,6 @@ import { violations } from '../testkit/browser/violations.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
 import { TerminalPerson } from '../testkit/cli/terminal-person.js';
 import { TalkingGroup } from '../testkit/client/talking-group.js';
-import { itLong } from '../testkit/runner/how-often.js';
 import { startServer } from '../testkit/server/running-server.js';
 
 const browser = TestBrowser.use();
@@ -26,7 +25,7 @@ async function start() {
   return { address, ann, page: ann.page, group, unread };
 }
 
-itLong('stops at mentions deep in a backlog, in a thread, and at one that arrives meanwhile', async () => {
+it('stops at mentions deep in a backlog, in a thread, and at one that arrives meanwhile', async () => {
   const { ann, page, group, unread } = await start();
   const threadSeq = await group.say('ben', '@ann deep');
   for (let i = 0; i < 220; i += 1) await group.say('ben', `line ${i}`);
@@ -70,7 +69,7 @@ it('goes through mentions, then direct conversations, then groups', async () => 
   await page.getByText(t('empty.unread')).waitFor();
 });
 
-itLong('moves between areas with F6, keeps a mark of another device, and marks all as read', async () => {
+it('moves between areas with F6, keeps a mark of another device, and marks all as read', async () => {
   const { page, group, unread } = await start();
   const seq = await group.say('ben', 'one');
   const row = page.getByRole('navigation', named('list.conversations')).getByRole('link', { name: 'Club' });
@@ -97,7 +96,7 @@ itLong('moves between areas with F6, keeps a mark of another device, and marks a
   expect(await unread()).toBe(0);
 });
 
-itLong('marks as unread from a message, until the conversation is opened again', async () => {
+it('marks as unread from a message, until the conversation is opened again', async () => {
   const { page, group, unread } = await start();
   for (const text of ['one', 'two', 'three']) await group.say('ben', text);
   const row = page.getByRole('navigation', named('list.conversations')).getByRole('link', { name: 'Club' });
@@ -112,7 +111,7 @@ itLong('marks as unread from a message, until the conversation is opened again',
   await expect.poll(unread).toBe(0);
 });
 
-itLong('shows pictures, and leaves the keys to their viewer', async () => {
+it('shows pictures, and leaves the keys to their viewer', async () => {
   const { address, page } = await start();
   const { home } = await TerminalPerson.join([address], 'cleo');
   const file = join(home, 'plan.png');

@@ -9,7 +9,6 @@ import { named, pattern, regex, t } from '../testkit/browser/texts.js';
 import { violations } from '../testkit/browser/violations.js';
 import { connect, join, login } from '../testkit/client/api-client.js';
 import { shared } from '../testkit/lifetime.js';
-import { itLong } from '../testkit/runner/how-often.js';
 import { startServer } from '../testkit/server/running-server.js';
 
 const browser = TestBrowser.use({ whole: true, intercepts: true });
@@ -82,7 +81,7 @@ it('shows a banner, also after a reload, until the message is acknowledged or st
   await banner.waitFor({ state: 'detached' });
 });
 
-itLong('keeps the urgency of a draft as long as its text', async () => {
+it('keeps the urgency of a draft as long as its text', async () => {
   const joe = await signedUp('joe');
   await join(connect(server().address), 'kim');
   await joe.talkTo('kim');
@@ -102,7 +101,7 @@ itLong('keeps the urgency of a draft as long as its text', async () => {
   expect(await button(joe, t('urgent.label')).getAttribute('aria-pressed')).toBe('false');
 });
 
-itLong('does not offer to repeat a message that was stored without its urgency', async () => {
+it('does not offer to repeat a message that was stored without its urgency', async () => {
   // With bubbles, the sidebar shows the last message too.
   const lea = await browser.person({ layout: 'bubbles' });
   await lea.signUp(server().webAddress, 'lea');
@@ -122,7 +121,7 @@ itLong('does not offer to repeat a message that was stored without its urgency',
   await row.waitFor({ state: 'detached' });
 });
 
-itLong("addresses a group's first step, and tells the sender who cannot be reached", async () => {
+it("addresses a group's first step, and tells the sender who cannot be reached", async () => {
   const cat = await signedUp('cat');
   const { page } = cat;
   const client = connect(server().address);
@@ -166,69 +165,65 @@ itLong("addresses a group's first step, and tells the sender who cannot be reach
     .waitFor();
 });
 
-itLong(
-  'rings in one tab when a later step adds the user, also in a thread, and falls silent without a server',
-  async () => {
-    const gus = await signedUp('gus');
-    const client = connect(server().address);
-    const hal = await join(client, 'hal');
-    await join(client, 'ida');
-    const { conversation } = await client.conversations.createGroup(
-      { title: 'Ops', usernames: ['gus', 'ida'] },
-      hal,
+it('rings in one tab when a later step adds the user, also in a thread, and falls silent without a server', async () => {
+  const gus = await signedUp('gus');
+  const client = connect(server().address);
+  const hal = await join(client, 'hal');
+  await join(client, 'ida');
+  const { conversation } = await client.conversations.createGroup(
+    { title: 'Ops', usernames: ['gus', 'ida'] },
+    hal,
+  );
+  const conversationId = conversation?.id ?? '';
+  const steps = [
+    { afterSeconds: 1, people: ['gus'] },
+    { afterSeconds: 3_600, people: ['ida'] },
+  ];
+  await client.urgent.setEscalationPolicy(
+    { conversationId, policy: { senders: UrgentSenders.MEMBERS, repeatSeconds: 120, steps } },
+    hal,
+  );
+  const second = await gus.context.newPage();
+  await Promise.all([gus.calls.response('ListPendingUrgent'), second.goto(server().webAddress)]);
+  const tabs = [second, gus.page];
+  for (const tab of tabs) await tab.getByRole('searchbox', named('list.findAll')).click();
+  const target = { case: 'conversationId' as const, value: conversationId };
+  const { message: root } = await client.messages.sendMessage(
+    { target, text: 'Tonight', clientMessageId: 'a' },
+    hal,
+  );
+  const text = '@ida The primary database in Frankfurt has refused all writes since 03:12, and payments fail';
+  await client.messages.sendMessage(
+    { target, text, clientMessageId: 'b', threadSeq: root?.seq ?? 0n, content },
+    hal,
+  );
+  for (const tab of tabs) await bannerIn(tab).getByText('payments fail').waitFor();
+  const alarms = async () =>
+    gus.page.evaluate<number[]>(
+      `navigator.locks.query().then(({ held, pending }) => [held, pending].map((all) => all.filter(({ name }) => name === 'holdfast-urgent').length))`,
     );
-    const conversationId = conversation?.id ?? '';
-    const steps = [
-      { afterSeconds: 1, people: ['gus'] },
-      { afterSeconds: 3_600, people: ['ida'] },
-    ];
-    await client.urgent.setEscalationPolicy(
-      { conversationId, policy: { senders: UrgentSenders.MEMBERS, repeatSeconds: 120, steps } },
-      hal,
-    );
-    const second = await gus.context.newPage();
-    await Promise.all([gus.calls.response('ListPendingUrgent'), second.goto(server().webAddress)]);
-    const tabs = [second, gus.page];
-    for (const tab of tabs) await tab.getByRole('searchbox', named('list.findAll')).click();
-    const target = { case: 'conversationId' as const, value: conversationId };
-    const { message: root } = await client.messages.sendMessage(
-      { target, text: 'Tonight', clientMessageId: 'a' },
-      hal,
-    );
-    const text =
-      '@ida The primary database in Frankfurt has refused all writes since 03:12, and payments fail';
-    await client.messages.sendMessage(
-      { target, text, clientMessageId: 'b', threadSeq: root?.seq ?? 0n, content },
-      hal,
-    );
-    for (const tab of tabs) await bannerIn(tab).getByText('payments fail').waitFor();
-    const alarms = async () =>
-      gus.page.evaluate<number[]>(
-        `navigator.locks.query().then(({ held, pending }) => [held, pending].map((all) => all.filter(({ name }) => name === 'holdfast-urgent').length))`,
-      );
-    await expect.poll(alarms).toEqual([1, 1]);
-    await viewMessage(gus.page);
-    await status(gus).getByText(pattern('urgent.nextStep')).waitFor();
+  await expect.poll(alarms).toEqual([1, 1]);
+  await viewMessage(gus.page);
+  await status(gus).getByText(pattern('urgent.nextStep')).waitFor();
 
-    const release = await gus.hold('AcknowledgeMessage');
-    await bannerIn(gus.page).getByRole('button', named('urgent.acknowledge')).click();
-    await expect.poll(alarms).toEqual([0, 0]);
-    expect(await bannerIn(second).count()).toBe(1);
-    release();
-    for (const tab of tabs) await bannerIn(tab).waitFor({ state: 'detached' });
+  const release = await gus.hold('AcknowledgeMessage');
+  await bannerIn(gus.page).getByRole('button', named('urgent.acknowledge')).click();
+  await expect.poll(alarms).toEqual([0, 0]);
+  expect(await bannerIn(second).count()).toBe(1);
+  release();
+  for (const tab of tabs) await bannerIn(tab).waitFor({ state: 'detached' });
 
-    const { message } = await client.messages.sendMessage(
-      { target, text: 'Oops', clientMessageId: 'c', content },
-      hal,
-    );
-    await bannerIn(second).waitFor();
-    // The open conversation asks for the recipients, and the deletion can overtake that request.
-    gus.foreseen = /\(MESSAGE_DELETED\) .*\/GetUrgent/;
-    await client.messages.deleteMessages(
-      { conversationId, seqs: [message?.seq ?? 0n], forEveryone: true },
-      hal,
-    );
-    for (const tab of tabs) await bannerIn(tab).waitFor({ state: 'detached' });
-    await button(gus, t('urgent.acknowledge')).waitFor({ state: 'detached' });
-  },
-);
+  const { message } = await client.messages.sendMessage(
+    { target, text: 'Oops', clientMessageId: 'c', content },
+    hal,
+  );
+  await bannerIn(second).waitFor();
+  // The open conversation asks for the recipients, and the deletion can overtake that request.
+  gus.foreseen = /\(MESSAGE_DELETED\) .*\/GetUrgent/;
+  await client.messages.deleteMessages(
+    { conversationId, seqs: [message?.seq ?? 0n], forEveryone: true },
+    hal,
+  );
+  for (const tab of tabs) await bannerIn(tab).waitFor({ state: 'detached' });
+  await button(gus, t('urgent.acknowledge')).waitFor({ state: 'detached' });
+});

@@ -7,7 +7,6 @@ import { chooseFromMenu } from '../testkit/browser/message-menu.js';
 import { named, pattern, regex, t } from '../testkit/browser/texts.js';
 import { connect, join, login } from '../testkit/client/api-client.js';
 import { shared } from '../testkit/lifetime.js';
-import { itLong } from '../testkit/runner/how-often.js';
 import { startServer } from '../testkit/server/running-server.js';
 
 const browser = TestBrowser.use({ intercepts: true });
@@ -24,7 +23,7 @@ async function talking(name: string, options = {}) {
   return { person, page: person.page, field: person.field(other), other, others, client };
 }
 
-itLong('goes on at the end of a kept draft, also after a reload', async () => {
+it('goes on at the end of a kept draft, also after a reload', async () => {
   const { person, page, field, other, client } = await talking('drafter');
   await join(client, 'elsewhere');
   await focused(field);
@@ -41,7 +40,7 @@ itLong('goes on at the end of a kept draft, also after a reload', async () => {
   await expect.poll(() => field.inputValue()).toBe('half a thought');
 });
 
-itLong('puts everything that is typed into the message, wherever the focus is', async () => {
+it('puts everything that is typed into the message, wherever the focus is', async () => {
   const { person, page, field, other } = await talking('typist');
   const { keyboard } = page;
   const message = person.messages(other).first();
@@ -87,7 +86,7 @@ itLong('puts everything that is typed into the message, wherever the focus is', 
   await expect.poll(() => person.messages(other).count()).toBe(2);
 });
 
-itLong('leaves to those who move about with keys what keys do there', async () => {
+it('leaves to those who move about with keys what keys do there', async () => {
   const { person, page, other } = await talking('walker');
   const { keyboard } = page;
   const message = person.messages(other).first();
@@ -124,7 +123,7 @@ it('sends with Enter, other than one that an input method takes', async () => {
   expect(await person.messages(other).allInnerTexts()).toEqual([expect.stringContaining('かなと漢字')]);
 });
 
-itLong('begins a line with Enter on a phone, and sends with the button', async () => {
+it('begins a line with Enter on a phone, and sends with the button', async () => {
   const options = { viewport: phone, hasTouch: true, isMobile: true };
   const { person, page, field, other, others, client } = await talking('thumbs', options);
   // No keyboard comes up before somebody wants to write.
@@ -142,7 +141,7 @@ itLong('begins a line with Enter on a phone, and sends with the button', async (
   expect(messages.map(({ text }) => text)).toEqual(['milk\nbread']);
 });
 
-itLong('says that a message is deleted for everyone once it is', async () => {
+it('says that a message is deleted for everyone once it is', async () => {
   const { person, page, other, others, client } = await talking('hasty');
   await person.say(other, 'a slip');
   const message = person.messages(other).first();
@@ -169,7 +168,7 @@ const watchFrame = `void (window.frame = new Promise((resolve) => {
   addEventListener('keydown', () => requestAnimationFrame(look), { once: true, capture: true });
 }))`;
 
-itLong('shows a message in the frame in which the field empties, and moves its conversation up', async () => {
+it('shows a message in the frame in which the field empties, and moves its conversation up', async () => {
   const { person, page, field, other, client } = await talking('quick', { layout: 'bubbles' });
   await person.say(other, 'before');
   // Otherwise it may be stored after the next one, and stand above it.
@@ -227,7 +226,7 @@ it('lets what waits be edited and withdrawn, and never sends it then, from anoth
   expect(messages.map(({ text }) => text)).toEqual(['meant so', 'before']);
 });
 
-itLong('keeps an edit across a reload, and shows both texts after one of another device', async () => {
+it('keeps an edit across a reload, and shows both texts after one of another device', async () => {
   const { person, page, field, other, client } = await talking('corrector');
   await person.say(other, 'at siix');
   await person.messages(other).getByText(t('conversation.sent'), { exact: true }).waitFor();
@@ -293,7 +292,7 @@ async function focused(wanted: Locator): Promise<void> {
   await wanted.and(wanted.page().locator(':focus')).waitFor();
 }
 
-itLong('what is a person’s own follows to the phone: drafts, saved messages, marks as unread', async () => {
+it('what is a person’s own follows to the phone: drafts, saved messages, marks as unread', async () => {
   const { person: desk, page, field, other, others, client } = await talking('mover', { layout: 'bubbles' });
   const toMover = { target: { case: 'username' as const, value: 'mover' }, text: 'The door code is 4711' };
   await client.messages.sendMessage({ ...toMover, clientMessageId: 'code' }, others);
@@ -342,7 +341,7 @@ itLong('what is a person’s own follows to the phone: drafts, saved messages, m
   await row(desk, pattern('list.unread')).waitFor({ state: 'detached' });
 });
 
-itLong('formats with keys what is selected, and gives room for code', async () => {
+it('formats with keys what is selected, and gives room for code', async () => {
   const { person, page, field, other } = await talking('formatter');
   const { keyboard } = page;
   await backgroundParts(page);
@@ -370,7 +369,7 @@ itLong('formats with keys what is selected, and gives room for code', async () =
   expect(await field.inputValue()).toBe('');
 });
 
-itLong('a tap and a long press open the menu of a message on a phone, each time', async () => {
+it('a tap and a long press open the menu of a message on a phone, each time', async () => {
   const options = { viewport: phone, hasTouch: true, isMobile: true };
   const { person, page, other, others, client } = await talking('finger', options);
   const target = { case: 'username' as const, value: 'finger' };
@@ -402,7 +401,7 @@ itLong('a tap and a long press open the menu of a message on a phone, each time'
   await page.getByRole('button', named('messages.savedMessages')).waitFor();
 });
 
-itLong('answers a message that a finger pushes to the right', async () => {
+it('answers a message that a finger pushes to the right', async () => {
   const options = { viewport: phone, hasTouch: true, isMobile: true };
   const { person, page, other, others, client } = await talking('pusher', options);
   const target = { case: 'username' as const, value: 'pusher' };
@@ -436,7 +435,7 @@ itLong('answers a message that a finger pushes to the right', async () => {
   await answer.getByText('Coming?').waitFor();
 });
 
-itLong('offers a changed text again that Esc has taken away', async () => {
+it('offers a changed text again that Esc has taken away', async () => {
   const { person, page, field, other } = await talking('nervous');
   const { keyboard } = page;
   await person.say(other, 'At six');
@@ -459,7 +458,7 @@ itLong('offers a changed text again that Esc has taken away', async () => {
   await message.getByText('At six by the mill').waitFor();
 });
 
-itLong('goes on in another tab with what was typed in the first', async () => {
+it('goes on in another tab with what was typed in the first', async () => {
   const { person, page, field, other, others, client } = await talking('tabber');
   const tab = await person.context.newPage();
   await tab.goto(page.url());
@@ -478,45 +477,42 @@ itLong('goes on in another tab with what was typed in the first', async () => {
   await expect.poll(async () => (await said()).map(({ text }) => text)).toEqual(['half a thought']);
 });
 
-itLong(
-  'ends an edit with Esc before it closes the details, and suggests no names for an unchanged text',
-  async () => {
-    const client = connect(server().address);
-    const person = await browser.person();
-    await person.signUp(server().webAddress, 'edith');
-    const edith = await login(client, 'edith');
-    const edgar = await join(client, 'edgar');
-    const group = { title: 'Editors', usernames: ['edgar'] };
-    const { conversation } = await client.conversations.createGroup(group, edith);
-    const target = { case: 'conversationId' as const, value: conversation?.id ?? '' };
-    const { page } = person;
-    await page.getByRole('link', { name: /Editors/ }).click();
-    await page.getByRole('link', named('common.members', { count: 2 })).click();
-    const details = page.getByRole('region', named('details.details'));
-    await details.getByRole('list', named('details.members')).waitFor();
+it('ends an edit with Esc before it closes the details, and suggests no names for an unchanged text', async () => {
+  const client = connect(server().address);
+  const person = await browser.person();
+  await person.signUp(server().webAddress, 'edith');
+  const edith = await login(client, 'edith');
+  const edgar = await join(client, 'edgar');
+  const group = { title: 'Editors', usernames: ['edgar'] };
+  const { conversation } = await client.conversations.createGroup(group, edith);
+  const target = { case: 'conversationId' as const, value: conversation?.id ?? '' };
+  const { page } = person;
+  await page.getByRole('link', { name: /Editors/ }).click();
+  await page.getByRole('link', named('common.members', { count: 2 })).click();
+  const details = page.getByRole('region', named('details.details'));
+  await details.getByRole('list', named('details.members')).waitFor();
 
-    const field = person.field('Editors');
-    const names = page.getByRole('listbox', named('messages.toMention'));
-    await field.pressSequentially('See you @edgar');
-    await names.waitFor();
-    await field.press('Enter');
-    const messages = page.getByRole('list', named('conversation.messagesIn', { name: 'Editors' }));
-    await messages.getByText(t('conversation.sent'), { exact: true }).waitFor();
-    const edit = page.getByRole('group', named('messages.editMessage'));
-    await field.press('ArrowUp');
-    await edit.waitFor();
-    await client.messages.sendMessage({ target, text: 'Welcome', clientMessageId: 'one' }, edgar);
-    await messages.getByText('Welcome').waitFor();
-    expect(await names.count()).toBe(0);
-    await person.editor.press('Backspace');
-    await names.waitFor();
-    await person.editor.press('Escape');
-    await names.waitFor({ state: 'detached' });
+  const field = person.field('Editors');
+  const names = page.getByRole('listbox', named('messages.toMention'));
+  await field.pressSequentially('See you @edgar');
+  await names.waitFor();
+  await field.press('Enter');
+  const messages = page.getByRole('list', named('conversation.messagesIn', { name: 'Editors' }));
+  await messages.getByText(t('conversation.sent'), { exact: true }).waitFor();
+  const edit = page.getByRole('group', named('messages.editMessage'));
+  await field.press('ArrowUp');
+  await edit.waitFor();
+  await client.messages.sendMessage({ target, text: 'Welcome', clientMessageId: 'one' }, edgar);
+  await messages.getByText('Welcome').waitFor();
+  expect(await names.count()).toBe(0);
+  await person.editor.press('Backspace');
+  await names.waitFor();
+  await person.editor.press('Escape');
+  await names.waitFor({ state: 'detached' });
 
-    await person.editor.press('Escape');
-    await edit.waitFor({ state: 'detached' });
-    expect(await details.count()).toBe(1);
-    await field.press('Escape');
-    await details.waitFor({ state: 'detached' });
-  },
-);
+  await person.editor.press('Escape');
+  await edit.waitFor({ state: 'detached' });
+  expect(await details.count()).toBe(1);
+  await field.press('Escape');
+  await details.waitFor({ state: 'detached' });
+});

@@ -62,6 +62,7 @@ const projects = [
 
 export default defineConfig({
   test: {
+    globalSetup: process.env.HOLDFAST_TEST_COMPILED ? ['test/testkit/runner/cache-code.ts'] : [],
     sequence: { sequencer: FileOrder },
     // What was translated for one run is there for the next.
     experimental: { fsModuleCache: true },

@@ -2,6 +2,7 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { onTestFinished } from 'vitest';
 import { eventually } from '../../../harness/deadline.js';
 import { outputEnded } from '../output-ended.js';
+import { cachedCodeFlags } from '../runner/engine-flags.js';
 import { program } from '../server/server-process.js';
 import { runHere, type Outcome } from './command-here.js';
 
@@ -36,7 +37,7 @@ export class CommandLine {
 
   /** Runs one command to its end, in a process of its own as a shell does. */
   async start(args: readonly string[], input: string | Buffer = '', version = program): Promise<Outcome> {
-    const command = this.spawn(process.execPath, [version, ...args]);
+    const command = this.spawn(process.execPath, [...cachedCodeFlags, version, ...args]);
     command.child.stdin?.on('error', () => undefined);
     command.child.stdin?.end(input);
     return command.ended();
@@ -51,7 +52,9 @@ export class CommandLine {
 
   /** A command on a terminal of its own, for what asks a person. */
   onTerminal(args: readonly string[]): RunningCommand {
-    const line = [process.execPath, program, ...args].map((word) => `'${word}'`).join(' ');
+    const line = [process.execPath, ...cachedCodeFlags, program, ...args]
+      .map((word) => `'${word}'`)
+      .join(' ');
     return this.spawn('script', ['--quiet', '--flush', '--return', '--command', line, '/dev/null']);
   }
 }

@@ -5,7 +5,7 @@ import { onTestFinished } from 'vitest';
 import { eventually } from '../../../harness/deadline.js';
 import { processTree } from '../../../harness/process-tree.js';
 import { outputEnded } from '../output-ended.js';
-import { engineFlags } from '../runner/engine-flags.js';
+import { cachedCodeFlags } from '../runner/engine-flags.js';
 import { program } from '../server/server-process.js';
 import { modernWidths } from './terminal-widths.js';
 
@@ -39,7 +39,9 @@ export class TerminalScreen {
       if (modes[0] === 2026) this.frame = undefined;
       return false;
     });
-    const words = [process.execPath, ...engineFlags, program, ...args].map((word) => `'${word}'`).join(' ');
+    const words = [process.execPath, ...cachedCodeFlags, program, ...args]
+      .map((word) => `'${word}'`)
+      .join(' ');
     const line = `stty cols ${cols} rows ${rows}; ${then === '' ? 'exec ' : ''}${words}; ${then}`;
     const all = ['--quiet', '--flush', '--return', '--command', line, '/dev/null'];
     this.child = spawn('script', all, {

@@ -4,6 +4,7 @@ import { eventually } from '../../../harness/deadline.js';
 import { freePorts } from '../../../harness/free-port.js';
 import { Program } from '../../../harness/program.js';
 import { lifetime } from '../lifetime.js';
+import { cachedCodeFlags } from '../runner/engine-flags.js';
 import { cheapFlags, program } from '../server/server-process.js';
 import { temporaryFolder } from '../temporary-folder.js';
 
@@ -78,7 +79,7 @@ export class ManagedNode extends Program {
   }
 
   async command(...words: readonly string[]): Promise<Result> {
-    const command = [process.execPath, program, ...words];
+    const command = [process.execPath, ...cachedCodeFlags, program, ...words];
     const running = new Program({
       name: 'the command',
       command,

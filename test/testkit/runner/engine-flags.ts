@@ -1,3 +1,5 @@
+import { join } from 'node:path';
+
 /**
  * Options of Node.js that save processor time in tests. Node.js 20 spends a sixth of that time optimizing functions, most of
  * which a test soon stops calling, so here it waits until a function is much hotter. Later versions don't have this option.
@@ -7,3 +9,17 @@ export const engineFlags =
   process.versions.node.startsWith('20.') && process.env.HOLDFAST_LONG_TESTS === undefined
     ? ['--interrupt-budget=1000000']
     : [];
+
+/**
+ * `engineFlags` for the compiled program, which then also starts from cached code. V8 rejects code that was cached under other
+ * options, so this sets from the start the one that a server would set later.
+ */
+export const cachedCodeFlags =
+  engineFlags.length === 0
+    ? []
+    : [
+        ...engineFlags,
+        '--heap-growing-percent=60',
+        '--require',
+        join(import.meta.dirname, 'cached-code.cjs'),
+      ];

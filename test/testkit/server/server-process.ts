@@ -2,12 +2,12 @@ import { fileURLToPath } from 'node:url';
 import { freePorts } from '../../../harness/free-port.js';
 import { Server, type ServerSetup } from '../../../harness/server.js';
 import { lifetime } from '../lifetime.js';
-import { engineFlags } from '../runner/engine-flags.js';
+import { cachedCodeFlags } from '../runner/engine-flags.js';
 
 export const program = fileURLToPath(new URL('../../../bin/holdfast.js', import.meta.url));
 /** Options of Node.js that save processor time, for a program whose password hashes are not the subject. */
 export const cheapFlags = [
-  ...engineFlags,
+  ...cachedCodeFlags,
   '--import',
   fileURLToPath(new URL('cheap-passwords.js', import.meta.url)),
 ];

@@ -79,13 +79,15 @@ it('sets a status from the account menu, and fills in the time zone', async () =
 
 it('shows a status beside the name until it expires', async () => {
   const { api, colleague, displayName, page, messages } = await inChannel('dan');
-  const statusExpireTime = timestampFromMs(Date.now() + 6_000);
+  await page.clock.install();
+  const statusExpireTime = timestampFromMs(Date.now() + 120_000);
   await api.people.setProfile({ status: '🍽️ At lunch', statusExpireTime }, colleague);
   // The card loads the profile again.
   await messages.locator('[data-row=message]').getByRole('link', { name: displayName }).click();
   const mark = messages.getByRole('img', { name: /At lunch/ });
   await mark.waitFor();
   await page.keyboard.press('Escape');
+  await page.clock.fastForward(120_000);
   await mark.waitFor({ state: 'detached' });
 });
 

@@ -15,10 +15,23 @@ it('runs every file that is not long exactly once in CI', () => {
   expect(stages.flatMap(({ files }) => files).sort()).toEqual(
     all.filter((file) => !file.startsWith('test/long/') && !longFiles.includes(file)),
   );
-  for (const { files, workers } of stages) {
-    const needs = files.flatMap(needsOf);
-    expect(workers > 1 && needs.includes('chromium') && needs.includes('etcd')).toBe(false);
-  }
+});
+
+it('runs what depends on timing with nothing beside it', () => {
+  const timed = ['cluster-faults/files', 'etcd-store/failover', 'hosts/on-call', 'browser/calls'];
+  const others = ['browser/newcomers', 'domain/stickers'];
+  const paths = (names: string[]) => names.map((name) => `test/${name}.test.ts`);
+  expect(stagesOf(paths([...timed, ...others]))).toEqual([
+    { files: paths(others), workers: 3 },
+    { files: paths(timed), workers: 1 },
+  ]);
+});
+
+it('runs every browser case in CI', () => {
+  const files = testFiles().filter((file) => file.startsWith('test/browser/'));
+  const isLeftOut = (file: string) =>
+    tierOf(file) === 'long' || readFileSync(file, 'utf8').includes('itLong');
+  expect(files.filter(isLeftOut)).toEqual([]);
 });
 
 it.each([

@@ -1,8 +1,9 @@
 import { randomUUID } from 'node:crypto';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { IdentityLinks } from '../../src/features/identity/single-sign-on/identities/identity-links.js';
 import type { SignInProvider } from '../../src/features/identity/single-sign-on/identities/sign-in-provider.js';
+import { signInTables } from '../../src/features/identity/single-sign-on/tables.js';
 import { actorOf, operator, reasonOf } from '../testkit/domain/admin.js';
 import { groupOf } from '../testkit/domain/group-requests.js';
 import { begin, start } from '../testkit/domain/provider-nodes.js';
@@ -55,6 +56,24 @@ it('lets people without a password delete their account, soon after they have si
   const ben = await one.sessions.authenticate(token);
   expect(await reasonOf(one.accounts.delete(ben, { password: '' }))).toBe('PASSWORD_MISSING');
   expect(ben.accountId).toBe(id);
+});
+
+it("a sign-in with a new address doesn't bring back a link that is removed meanwhile", async () => {
+  const { store, identity, one, enter, signIn } = await start({ isExclusive: false });
+  const { caller: ann } = await enter('ann');
+  await one.accounts.setFirstPassword(ann, password);
+  const [link] = (await one.signIns.links(ann)).links;
+  identity.people.ann = { verified: 'anna' };
+  const commit = store.commit.bind(store);
+  const held = vi.spyOn(store, 'commit').mockImplementation(async (change, options) => {
+    if (change.writes.some((write) => 'key' in write && signInTables.link.has(write.key))) {
+      held.mockRestore();
+      await one.signIns.unlink(ann, link?.id ?? '');
+    }
+    return commit(change, options);
+  });
+  expect(await reasonOf(signIn('ann'))).toBe('SIGN_IN_ENDED');
+  expect((await one.signIns.links(ann)).links).toEqual([]);
 });
 
 it('adds a provider to an account for the session that asked, and keeps the last way in', async () => {

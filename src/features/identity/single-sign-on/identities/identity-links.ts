@@ -67,12 +67,13 @@ export class IdentityLinks {
     });
   }
 
-  /** Does nothing if the link was removed. Works on a full store. */
-  async setAdmitted({ accountId, id }: Link, admitted: boolean): Promise<void> {
-    await transact(this.context.store, async (tx) => {
+  /** Returns false, and does nothing, if the link was removed. Works on a full store. */
+  async setAdmitted({ accountId, id }: Link, admitted: boolean, label?: string): Promise<boolean> {
+    return transact(this.context.store, async (tx) => {
       const link = await tx.readRow(signInTables.link.at(accountId, id));
-      if (link) tx.put(link, { ...link.record, admitted });
+      if (link) tx.put(link, { ...link.record, admitted, label: label ?? link.record.label });
       tx.useReserve();
+      return link !== undefined;
     });
   }
 

@@ -153,8 +153,9 @@ export class SignIns {
       await flows.end(flow);
       const label = record.label === '' ? link.record.label : record.label;
       await this.parts.passwordRule.requireProvider(link.accountId, provider.id);
-      if (!link.record.admitted || label !== link.record.label)
-        await links.put(link.accountId, { ...link.record, admitted: true, label });
+      const isCurrent = link.record.admitted && label === link.record.label;
+      if (!isCurrent && !(await links.setAdmitted(link, true, label)))
+        throw new ChatError(signOnReasons.SIGN_IN_ENDED);
       return accounts.open(provider, record, link.accountId, request);
     }
     if (request.existing) {

@@ -11,7 +11,7 @@ import { integrationTables } from '../../../src/features/integrations/webhooks/t
 import { noJsonFields, noRules } from '../../../src/model/content/integrations.js';
 import { operator, reasonOf } from '../../testkit/domain/admin.js';
 import { hour, titled } from '../../testkit/domain/bots.js';
-import { write } from '../../testkit/domain/group-requests.js';
+import { groupOf, write } from '../../testkit/domain/group-requests.js';
 import { rule } from '../../testkit/domain/integrations.js';
 import { startRaces } from '../../testkit/domain/races.js';
 import { startChat } from '../../testkit/domain/test-chat.js';
@@ -137,6 +137,22 @@ describe("a bot with a deleted bot's name stays in its channel", () => {
       },
     );
     expect(await bots()).toHaveLength(1);
+  });
+
+  it('when the deleted one is added to that channel', async () => {
+    const { chat, slow, ann, ci, addBot, deleteAccount, race } = await start();
+    await addBot('ci');
+    await chat.bots.update(ann, { ...ci, available: true });
+    const other = { ...ci, conversationId: (await chat.groups.create(ann, groupOf())).id };
+    await race(
+      tables.bot,
+      async () => slow.bots.add(ann, other),
+      async () => {
+        await deleteAccount();
+        await chat.bots.create(ann, other);
+      },
+    );
+    expect(await chat.bots.list(ann, other.conversationId)).toHaveLength(1);
   });
 
   it('when the deleted one is swept', async () => {

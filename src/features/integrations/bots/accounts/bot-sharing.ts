@@ -3,7 +3,7 @@ import type { Caller, Conversation } from '../../../../chat/context/types.js';
 import { ChatError } from '../../../../chat/errors/chat-error.js';
 import type { CreateGroupRequest } from '../../../../chat/groups/groups.js';
 import { readOwnGroups } from '../../../../chat/membership/own-groups.js';
-import { callerProfile } from '../../../../chat/people/account-lookup.js';
+import { callerProfile, findProfile } from '../../../../chat/people/account-lookup.js';
 import { botHomes } from '../../../../chat/people/bot-homes.js';
 import { foldUsername } from '../../../../chat/people/username.js';
 import { transact } from '../../../../chat/store-access/transaction.js';
@@ -40,15 +40,18 @@ export class BotSharing {
     });
   }
 
-  /** Lists a bot among those of a group that is not its home. Throws BOTS_TOO_MANY. */
+  /** Lists a bot among those of a group that is not its home. Throws BOTS_TOO_MANY or BOT_NOT_AVAILABLE. */
   async register(
     groupId: string,
     { accountId, username, createTime }: Pick<Bot, 'accountId' | 'username' | 'createTime'>,
   ): Promise<void> {
     const place = tables.bot.at(groupId, foldUsername(username));
-    await transact(this.core.context.store, async (tx) => {
+    const { store } = this.core.context;
+    await transact(store, async (tx) => {
       const [row, all] = await tx.read([place, tables.bot.range(groupId)]);
       if (row?.record.accountId === accountId) return;
+      // One of two bots with the same name was deleted. If it's this one, the other keeps its row.
+      if (row && !(await findProfile(store, accountId))) throw new ChatError(botReasons.BOT_NOT_AVAILABLE);
       if (!row && all.length >= maxBots) throw new ChatError(botReasons.BOTS_TOO_MANY);
       tx.put(place, { accountId, username, createTime, resolves: false, external: true });
     });

@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { tables } from '../../../src/chat/tables/tables.js';
 import { inviteeTables } from '../../../src/features/identity/email-invitations/tables.js';
+import { mailTables } from '../../../src/features/messaging/notifications/email/mail-tables.js';
 import { operator } from '../../testkit/domain/admin.js';
 import { importPeople, person } from '../../testkit/domain/invitations.js';
 import { startRaces } from '../../testkit/domain/races.js';
@@ -97,4 +98,22 @@ it("nothing stays of an address that is entered as the account's invitation is f
     async () => invite(person(address, 'cat')),
   );
   expect(await rowsLeft()).toEqual([0, 0, 0]);
+});
+
+it('an account that is deleted as it arrives keeps no verified address', async () => {
+  const { chat, store, race, acceptSlowly } = await start();
+  await race(mailTables.box, acceptSlowly, async () =>
+    chat.administration.delete(operator, { username: 'cat', freeName: true }),
+  );
+  expect(await store.count(mailTables.box.range())).toBe(0);
+});
+
+it('an account that is deleted as it enters an address keeps no code for it', async () => {
+  const { chat, slow, store, ben, race } = await start();
+  await race(
+    mailTables.code,
+    async () => slow.mail.set(ben, { address, withText: false, language: 'en' }),
+    async () => chat.administration.delete(operator, { username: 'ben', freeName: true }),
+  );
+  expect(await store.count(mailTables.code.range())).toBe(0);
 });

@@ -2,6 +2,7 @@ import type { ChatContext } from '../../../chat/context/chat-context.js';
 import { read } from '../../../chat/store-access/read-rows.js';
 import { transact } from '../../../chat/store-access/transaction.js';
 import { tables } from '../../../chat/tables/tables.js';
+import { forgetMailIfDeleted } from '../../messaging/notifications/email/forget-mail.js';
 import { newMailSecret } from '../../messaging/notifications/email/mail-store.js';
 import { mailTables } from '../../messaging/notifications/email/mail-tables.js';
 import { putInvitee } from './invitee-rows.js';
@@ -31,6 +32,7 @@ export async function verifyAddress({ store, now, random }: ChatContext, account
       retryTime: 0,
     });
   });
+  if (profile) await forgetMailIfDeleted(store, accountId);
   await transact(store, async (tx) => {
     const record = (await tx.readRow(place))?.record;
     if (record?.state === 'accepted') putInvitee(tx, accountId, record, { ...record, dueTime });

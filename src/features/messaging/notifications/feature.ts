@@ -1,8 +1,8 @@
-import { clearRange } from '../../../chat/store-access/clear-range.js';
 import { defineFeature } from '../../define-feature.js';
 import { quietHoursInAccountFile } from './account-file.js';
 import { mailServerActions } from './audit-actions.js';
 import { DigestMaker } from './email/digest-maker.js';
+import { forgetMail } from './email/forget-mail.js';
 import { MailJob } from './email/mail-job.js';
 import { MailServerStore } from './email/mail-server-store.js';
 import { defaultAwayHours } from './email/mail-service.js';
@@ -82,8 +82,7 @@ export const notificationsFeature = defineFeature({
         accountFile: quietHoursInAccountFile(context),
         async forgetAccount(accountId) {
           await endSubscriptions(context.store, accountId);
-          await clearRange(context.store, mailTables.box.startingWith(accountId));
-          await clearRange(context.store, mailTables.code.startingWith(accountId));
+          await forgetMail(context.store, accountId);
         },
         onNewDevice: async (opened) => securityNotices.tellNewDevice(opened),
       },

@@ -7,6 +7,7 @@ import { transact } from '../../../../chat/store-access/transaction.js';
 import { day } from '../../../../platform/time/durations.js';
 import type { Store } from '../../../../storage/kv/store.js';
 import { codeEmail, testEmail } from './email-templates.js';
+import { forgetMailIfDeleted } from './forget-mail.js';
 import { mailAddress } from './mail-address.js';
 import type { MailOutcome } from './mail-service.js';
 import { mailTables, type MailBoxRecord, type MailCodeRecord, type MailLanguage } from './mail-tables.js';
@@ -104,6 +105,7 @@ export class MailStore {
       return made;
     });
     if (code !== undefined) {
+      await forgetMailIfDeleted(store, accountId);
       const { result } = await this.mailer.send(codeEmail(address, username, code, language));
       if (result !== 'accepted') {
         await this.forgetCode(accountId, code);

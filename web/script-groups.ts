@@ -8,7 +8,9 @@ const onDemand = /\/(encryption-chunk|all-emoji|pasted-markup|typed-reminder)\./
 const parts: Readonly<Record<string, RegExp>> = {
   welcome: /\/web\/src\/login\//,
   everyday:
-    /\/web\/src\/(app\/background-tasks|connection|conversation(?!\/details)|notifications|sidebar|ui)\b/,
+    /\/web\/src\/(app\/background-tasks|connection|conversation(?!\/details|.*paged-screen)|notifications|search\/|sidebar|ui)/,
+  'paged-screen': /\/paged-screen\./,
+  files: /\/web\/src\/files\//,
   pages: /\/web\/src\//,
 };
 

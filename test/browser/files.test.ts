@@ -44,7 +44,7 @@ async function bring({ page }: Person, how: 'drop' | 'paste', name: string, text
 
 it('keeps files that are dropped or pasted before the part for files has loaded', async () => {
   const ivy = await browser.person();
-  const release = await holdScript(ivy.context, 'pages');
+  const release = await holdScript(ivy.context, 'files');
   await join(connect(server().address), 'jon');
   await ivy.signUp(server().webAddress, 'ivy');
   await ivy.talkTo('jon');

@@ -20,6 +20,8 @@ export async function fetchedParts(page: Page): Promise<void> {
     const fetched = await page.evaluate<string>(
       `performance.getEntriesByType('resource').map(({ name }) => name).join()`,
     );
-    return ['welcome', 'everyday', 'pages'].every((name) => fetched.includes(`/assets/${name}-`));
+    return ['welcome', 'everyday', 'paged-screen', 'files', 'pages'].every((name) =>
+      fetched.includes(`/assets/${name}-`),
+    );
   });
 }

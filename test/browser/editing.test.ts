@@ -141,9 +141,9 @@ it('goes on below the list when the list drops the message', async () => {
   await editor.press('Home');
   for (let sent = 0; sent < 1_000 && (await row.count()) > 0; sent += 50) {
     await Promise.all(Array.from({ length: 50 }, async (_, i) => group.say(friend, `Line ${sent + i}`)));
+    await page.getByText(`Line ${sent + 49}`, { exact: true }).waitFor();
     if (sent > 0) continue;
     // The list follows new messages only once the user has scrolled away from the editor.
-    await page.getByText('Line 49', { exact: true }).waitFor();
     await row.hover();
     await page.mouse.wheel(0, 100_000);
     await expect.poll(async () => (await row.boundingBox())?.y).toBeLessThan(0);

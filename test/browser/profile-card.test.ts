@@ -1,5 +1,6 @@
 import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { expect, it } from 'vitest';
+import { pressAtRest } from '../testkit/browser/at-rest.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
 import { chooseFromMenu } from '../testkit/browser/message-menu.js';
 import { named, pattern, t } from '../testkit/browser/texts.js';
@@ -78,16 +79,20 @@ it('sets a status from the account menu, and fills in the time zone', async () =
 });
 
 it('shows a status beside the name until it expires', async () => {
-  const { api, colleague, displayName, page, messages } = await inChannel('dan');
-  await page.clock.install();
-  const statusExpireTime = timestampFromMs(Date.now() + 120_000);
-  await api.people.setProfile({ status: '🍽️ At lunch', statusExpireTime }, colleague);
-  // The card loads the profile again.
-  await messages.locator('[data-row=message]').getByRole('link', { name: displayName }).click();
+  const { api, colleague, displayName, page, messages, card } = await inChannel('dan');
+  const setStatus = async (time: number) => {
+    const statusExpireTime = timestampFromMs(Date.now() + time);
+    await api.people.setProfile({ status: '🍽️ At lunch', statusExpireTime }, colleague);
+    // The card loads the profile again.
+    await messages.locator('[data-row=message]').getByRole('link', { name: displayName }).click();
+    await card.getByText('Designer').waitFor();
+    await pressAtRest(page, 'Escape');
+    await card.waitFor({ state: 'detached' });
+  };
   const mark = messages.getByRole('img', { name: /At lunch/ });
+  await setStatus(3_600_000);
   await mark.waitFor();
-  await page.keyboard.press('Escape');
-  await page.clock.fastForward(120_000);
+  await setStatus(4_000);
   await mark.waitFor({ state: 'detached' });
 });
 

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { tables } from '../../../src/chat/tables/tables.js';
 import { inviteeTables } from '../../../src/features/identity/email-invitations/tables.js';
 import { mailTables } from '../../../src/features/messaging/notifications/email/mail-tables.js';
-import { operator } from '../../testkit/domain/admin.js';
+import { operator, reasonOf } from '../../testkit/domain/admin.js';
 import { importPeople, person } from '../../testkit/domain/invitations.js';
 import { startRaces } from '../../testkit/domain/races.js';
 import { password } from '../../testkit/domain/test-chat.js';
@@ -116,4 +116,17 @@ it('an account that is deleted as it enters an address keeps no code for it', as
     async () => chat.administration.delete(operator, { username: 'ben', freeName: true }),
   );
   expect(await store.count(mailTables.code.range())).toBe(0);
+});
+
+it('an account that is deleted as it confirms an address keeps no address', async () => {
+  const { chat, slow, store, ben, confirmAddress, mail, race } = await start();
+  await confirmAddress(ben, 'ben@x.org');
+  await chat.mail.set(ben, { address, withText: false, language: 'en' });
+  const code = /\d{3} ?\d{3}/.exec(mail.emails.at(-1)?.text ?? '')?.[0] ?? '';
+  await race(
+    mailTables.code,
+    async () => slow.administration.delete(operator, { username: 'ben', freeName: true }),
+    async () => reasonOf(chat.mail.confirm(ben, code)),
+  );
+  expect(await store.count(mailTables.box.range())).toBe(0);
 });

@@ -6,8 +6,9 @@ import { mailTables } from './mail-tables.js';
 
 /** Deletes an account's email addresses. Idempotent. */
 export async function forgetMail(store: Store, accountId: string): Promise<void> {
-  await clearRange(store, mailTables.box.startingWith(accountId));
+  // The code goes first, because entering it would store the address again.
   await clearRange(store, mailTables.code.startingWith(accountId));
+  await clearRange(store, mailTables.box.startingWith(accountId));
 }
 
 /** Call this after storing an address. That commit can't check the account, which is in another partition. */

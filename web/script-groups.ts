@@ -1,14 +1,27 @@
-// Joins the parts that load later into a few scripts (docs/development/design/clients.md#loading-quickly).
+// Joins the lazy modules into a few scripts (docs/development/design/clients.md#loading-quickly).
 import type { Rolldown } from 'vite';
 
-/** Large, and fetched only by those who need them. */
-const onDemand = /\/(encryption-chunk|all-emoji|pasted-markup|typed-reminder)\./;
+/** Large modules that keep their own scripts. */
+const separate = /\/(encryption-chunk|all-emoji|pasted-markup|typed-reminder)\./;
 
-/** By script, the parts in it. A module that several parts need goes into the first of their scripts. */
-const parts: Readonly<Record<string, RegExp>> = {
+/** What the workspace renders at once, and the tools of a conversation. */
+const everyday = [
+  'app/background-tasks',
+  'calls/',
+  'connection/',
+  'conversation/(?!details|.*paged-screen)',
+  'encryption/encryption-notes',
+  'notifications/',
+  'search/',
+  'sidebar/',
+  'two-factor/reauthentication-dialog',
+  'ui/',
+];
+
+/** By script, its lazy modules. What several of them import goes into the first of their scripts. */
+const scripts: Readonly<Record<string, RegExp>> = {
   welcome: /\/web\/src\/login\//,
-  everyday:
-    /\/web\/src\/(app\/background-tasks|connection|conversation(?!\/details|.*paged-screen)|notifications|search\/|sidebar|ui)/,
+  everyday: new RegExp(`/web/src/(${everyday.join('|')})`),
   'paged-screen': /\/paged-screen\./,
   files: /\/web\/src\/files\//,
   pages: /\/web\/src\//,
@@ -16,12 +29,12 @@ const parts: Readonly<Record<string, RegExp>> = {
 
 export const scriptGroups: Rolldown.CodeSplittingGroup[] = [
   { name: 'first', tags: ['$initial'] },
-  ...Object.entries(parts).map(([name, test]): Rolldown.CodeSplittingGroup => ({
+  ...Object.entries(scripts).map(([name, test]): Rolldown.CodeSplittingGroup => ({
     test,
     debugName: name,
     name(id, build) {
-      const isPart = (build.getModuleInfo(id)?.dynamicImporters.length ?? 0) > 0;
-      return isPart && !onDemand.test(id) ? name : null;
+      const isLazy = (build.getModuleInfo(id)?.dynamicImporters.length ?? 0) > 0;
+      return isLazy && !separate.test(id) ? name : null;
     },
   })),
 ];

@@ -4,6 +4,7 @@ import { create, toBinary } from '@bufbuild/protobuf';
 import { expect, it } from 'vitest';
 import { ErrorInfoSchema } from '../../src/api/google/rpc/error_details_pb.js';
 import { pressAtRest } from '../testkit/browser/at-rest.js';
+import { backgroundParts } from '../testkit/browser/background-parts.js';
 import { TestBrowser, type Person } from '../testkit/browser/browser.js';
 import { holdScript } from '../testkit/browser/hold-script.js';
 import { inOutbox } from '../testkit/browser/on-device.js';
@@ -47,6 +48,8 @@ it('keeps files that are dropped or pasted before the part for files has loaded'
   const release = await holdScript(ivy.context, 'files');
   await join(connect(server().address), 'jon');
   await ivy.signUp(server().webAddress, 'ivy');
+  // Notifications and search don't wait for it, nor for the pages that import it.
+  await backgroundParts(ivy.page);
   await ivy.talkTo('jon');
   await bring(ivy, 'drop', 'dropped.txt', 'dropped');
   await bring(ivy, 'paste', 'pasted.txt', 'pasted');

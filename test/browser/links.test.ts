@@ -57,7 +57,7 @@ it('copies a link that opens a message for those who may read it, and tells othe
       regex`${pattern('list.addedYou', { name: 'ben', isSomebody: false })}|${pattern('events.added', { who: 'ben' })}`,
     )
     .first();
-  const release = await holdScript(late.context, 'pages');
+  const release = await holdScript(late.context, 'everyday');
   await late.page.clock.install();
   await late.logIn(link, 'late');
   await added.waitFor();

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { ReadReceipts } from '../../src/api/holdfast/v1/conversation_pb.js';
 import { backgroundParts } from '../testkit/browser/background-parts.js';
 import { TestBrowser, type PersonOptions } from '../testkit/browser/browser.js';
+import { holdScript } from '../testkit/browser/hold-script.js';
 import { onDevice } from '../testkit/browser/on-device.js';
 import { chooseFromMenu } from '../testkit/browser/message-menu.js';
 import { named, pattern, regex, t } from '../testkit/browser/texts.js';
@@ -78,9 +79,7 @@ it('counts as read what has passed at the end before an answer, also if nobody t
   await jon.send('first');
   await page.clock.install();
   // A part of the page that arrives late is no sign that somebody is there.
-  let release: () => void = () => undefined;
-  const released = new Promise<void>((resolve) => (release = resolve));
-  await person.context.route('**/notifications-*.js', async (route) => released.then(() => route.continue()));
+  const release = await holdScript(person.context, 'everyday');
   await person.logIn(server().webAddress, 'ida');
   await page.getByRole('link', { name: /^jon/ }).click();
   await person.messages('jon').getByText('first', { exact: true }).waitFor();

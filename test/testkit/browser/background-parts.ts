@@ -14,7 +14,7 @@ export function emojiButton(page: Page): Locator {
   return page.getByRole('button', named('conversation.emoji')).and(page.locator('[aria-haspopup]'));
 }
 
-/** Waits until the page has fetched by itself the scripts that it needs without its node. */
+/** Waits until the page has prefetched the scripts that it needs if its node fails. */
 export async function fetchedParts(page: Page): Promise<void> {
   await eventually('the page has fetched its parts', async () => {
     const fetched = await page.evaluate<string>(

@@ -12,8 +12,8 @@ type Model = Source<{ readonly loaded: boolean }>;
 type App = Source<{ readonly kind: string; readonly open?: { readonly model: Model } }>;
 
 /**
- * Resolves when it is time to fetch the page's other files. Earlier, they would slow down signing in and loading the
- * list of conversations.
+ * Resolves when it is time to fetch the web app's other files. Fetching them sooner would slow down signing in and
+ * loading the list of conversations.
  */
 export async function afterSignIn(app: App, clock: Pick<Clock, 'wait'>): Promise<void> {
   const timeout = clock.wait(patience);

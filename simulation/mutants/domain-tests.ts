@@ -52,7 +52,10 @@ export function recordTests(parts: readonly string[], print: (line: string) => v
 export function catchInTests(sites: readonly string[], recorded: readonly TestRun[]): Map<string, string> {
   // A test in which few sites decide was written for their race.
   const cost = ({ duration, decisive = [] }: TestRun): number => duration * decisive.length;
-  const passing = recorded.filter(({ failure }) => failure === undefined).sort((a, b) => cost(a) - cost(b));
+  const rank = ({ file }: TestRun): number => (file.startsWith(`${folder}/races/`) ? 0 : 1);
+  const passing = recorded
+    .filter(({ failure }) => failure === undefined)
+    .sort((a, b) => rank(a) - rank(b) || cost(a) - cost(b));
   const queues = new Map(
     sites.map((site) => [
       site,

@@ -10,7 +10,7 @@ import { isInTier, tierOf } from './tiers.js';
 const product = /^(src|web\/src)\//;
 /** What every test depends on without importing it. */
 const foundation =
-  /^(package(-lock)?\.json|vitest\.config\.ts|tsconfig[^/]*\.json|bin\/|test\/testkit\/runner\/(compiled|end|file|property)-)/;
+  /^(package(-lock)?\.json|vitest\.config\.ts|tsconfig[^/]*\.json|bin\/|test\/testkit\/runner\/(cached?|compiled|end|file|property)-)/;
 
 /**
  * The tests of a part as a whole. They all run if none of them is named after the changed file's subject.

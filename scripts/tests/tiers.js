@@ -73,7 +73,7 @@ function dependsOnTiming(file) {
 }
 
 /**
- * Divides files into runs that follow each other. A test that depends on timing runs with nothing beside it.
+ * Divides files into runs that follow each other. A test that depends on timing runs alone.
  * @param {readonly string[]} files
  * @returns {{ files: string[], workers: number }[]}
  */

@@ -1,4 +1,4 @@
-// Whom alerts page, and what is recorded about that. A commit is on its way while a rival completes on another node.
+// Alert recipients and delivery records. A commit is on its way while a rival completes on another node.
 import { expect, it } from 'vitest';
 import { tables } from '../../../src/chat/tables/tables.js';
 import { noticeTables } from '../../../src/features/paging/notices/tables.js';

@@ -1,4 +1,4 @@
-// Accounts and their ways in. A request's commit is on its way while a rival completes on another node.
+// Accounts and their sign-in methods. A request's commit is on its way while a rival completes on another node.
 import { randomBytes } from 'node:crypto';
 import { assert, describe, expect, it } from 'vitest';
 import type { ChatContext } from '../../../src/chat/context/chat-context.js';
@@ -52,7 +52,7 @@ it("a new password doesn't undo a new status", async () => {
   expect(await chat.profiles.get([ben.accountId])).toMatchObject([{ status: 'Away' }]);
 });
 
-it("a rotation of the secrets doesn't lock out somebody whose second factor an admin has reset", async () => {
+it("a rotation of the secrets doesn't lock out somebody whose two-factor authentication an admin has reset", async () => {
   const { chat, slow, clock, ben, race } = await startRaces();
   const { secret, setup } = await chat.secondFactors.startCodes(ben, '');
   await chat.secondFactors.confirmCodes(ben, { setup, code: appCode(secret, clock.now) });

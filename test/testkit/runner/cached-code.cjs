@@ -1,5 +1,5 @@
 // Loaded before the program (node --require). Node.js 20 has no compile cache, and compiling is much of a server's start.
-// This compiles the program's parts from V8's cached data. With HOLDFAST_TEST_WRITE_CODE, it writes that data on exit.
+// This compiles the program's chunks from V8's cached data. With HOLDFAST_TEST_WRITE_CODE, it writes that data on exit.
 const { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } = require('node:fs');
 const Module = require('node:module');
 const { basename, dirname, join } = require('node:path');
@@ -10,7 +10,7 @@ const program = join(__dirname, '../../../dist/program');
 const cache = join(program, '../cached-code');
 const scripts = new Map();
 
-/** Undefined for a part that uses `import()`, which a script can't. */
+/** Undefined for a chunk that uses `import()`, which a script can't. */
 function scriptOf(path) {
   const source = readFileSync(path, 'utf8');
   if (source.includes('await import(')) return undefined;

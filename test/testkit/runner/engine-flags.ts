@@ -12,7 +12,7 @@ export const engineFlags =
 
 /**
  * `engineFlags` for the compiled program, which then also starts from cached code. V8 rejects code that was cached under other
- * options, so this sets from the start the one that a server would set later.
+ * options, so this includes `--heap-growing-percent`, which a server would set while it starts.
  */
 export const cachedCodeFlags =
   engineFlags.length === 0

@@ -17,7 +17,7 @@ it('runs every file that is not long exactly once in CI', () => {
   );
 });
 
-it('runs what depends on timing with nothing beside it', () => {
+it('runs each test that depends on timing alone', () => {
   const timed = ['cluster-faults/files', 'etcd-store/failover', 'hosts/on-call', 'browser/calls'];
   const others = ['browser/newcomers', 'domain/stickers'];
   const paths = (names: string[]) => names.map((name) => `test/${name}.test.ts`);

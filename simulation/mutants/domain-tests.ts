@@ -19,7 +19,7 @@ export type TestRun = Plan & {
 const folder = 'test/domain';
 /** An interrupted recording loses only the current batch. */
 const filesPerBatch = 20;
-/** For each site. A busy one is decisive in hundreds of tests. */
+/** For each site, of race tests and of others. A busy site is decisive in hundreds of tests. */
 const maxTests = 6;
 /** These failures show no wrong result. The test runner reports its own timeout as STACK_TRACE_ERROR. */
 const inconclusive = /timed out|in time|waited in vain|before its rival|committed nothing|STACK_TRACE_ERROR/i;
@@ -52,14 +52,13 @@ export function recordTests(parts: readonly string[], print: (line: string) => v
 export function catchInTests(sites: readonly string[], recorded: readonly TestRun[]): Map<string, string> {
   // A test in which few sites decide was written for their race.
   const cost = ({ duration, decisive = [] }: TestRun): number => duration * decisive.length;
-  const rank = ({ file }: TestRun): number => (file.startsWith(`${folder}/races/`) ? 0 : 1);
-  const passing = recorded
-    .filter(({ failure }) => failure === undefined)
-    .sort((a, b) => rank(a) - rank(b) || cost(a) - cost(b));
+  const passing = recorded.filter(({ failure }) => failure === undefined).sort((a, b) => cost(a) - cost(b));
+  const isRace = ({ file }: TestRun): boolean => file.startsWith(`${folder}/races/`);
+  const kinds = [passing.filter(isRace), passing.filter((test) => !isRace(test))];
   const queues = new Map(
     sites.map((site) => [
       site,
-      passing.filter(({ decisive }) => decisive?.includes(site)).slice(0, maxTests),
+      kinds.flatMap((tests) => tests.filter(({ decisive }) => decisive?.includes(site)).slice(0, maxTests)),
     ]),
   );
   const caught = new Map<string, string>();

@@ -1,12 +1,15 @@
 // Email invitations. A request's commit is on its way while a rival completes on another node.
 import { expect, it } from 'vitest';
+import { eventually } from '../../../harness/deadline.js';
 import { tables } from '../../../src/chat/tables/tables.js';
 import { inviteeTables } from '../../../src/features/identity/email-invitations/tables.js';
+import { forgetMail } from '../../../src/features/messaging/notifications/email/forget-mail.js';
 import { mailTables } from '../../../src/features/messaging/notifications/email/mail-tables.js';
-import { operator, reasonOf } from '../../testkit/domain/admin.js';
+import { operator } from '../../testkit/domain/admin.js';
 import { importPeople, person } from '../../testkit/domain/invitations.js';
 import { startRaces } from '../../testkit/domain/races.js';
 import { password } from '../../testkit/domain/test-chat.js';
+import { storeOver } from '../../testkit/store/store-over.js';
 
 const { invitee, inviteeByAddress, inviteeQueue } = inviteeTables;
 const address = 'cat@x.org';
@@ -123,10 +126,25 @@ it('an account that is deleted as it confirms an address keeps no address', asyn
   await confirmAddress(ben, 'ben@x.org');
   await chat.mail.set(ben, { address, withText: false, language: 'en' });
   const code = /\d{3} ?\d{3}/.exec(mail.emails.at(-1)?.text ?? '')?.[0] ?? '';
+  // The confirmation arrives between the two commits that forget the address and the code.
+  const commits: (() => void)[] = [];
+  const pausing = storeOver(store, {
+    async commit(commit, options) {
+      await new Promise<void>((resolve) => commits.push(resolve));
+      return store.commit(commit, options);
+    },
+  });
+  const forgetting = forgetMail(pausing, ben.accountId);
   await race(
-    mailTables.code,
-    async () => slow.administration.delete(operator, { username: 'ben', freeName: true }),
-    async () => reasonOf(chat.mail.confirm(ben, code)),
+    mailTables.box,
+    async () => slow.mail.confirm(ben, code),
+    async () => {
+      await eventually('the first commit waits', () => commits.length === 1);
+      commits[0]?.();
+      await eventually('the second commit waits', () => commits.length === 2);
+    },
   );
+  commits[1]?.();
+  await forgetting;
   expect(await store.count(mailTables.box.range())).toBe(0);
 });

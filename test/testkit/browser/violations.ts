@@ -19,8 +19,6 @@ const settled = `Promise.all(
 /** What axe finds wrong for people with disabilities in what is shown, in both color schemes. */
 export async function violations({ page }: Person): Promise<string[]> {
   const found = [];
-  // A dialog that is still fading in does not count as open yet.
-  await page.evaluate(settled);
   // A second copy would have to be compiled again.
   if (!(await page.evaluate<boolean>(`'axe' in window`))) await page.evaluate(axe);
   for (const [colorScheme, runOnly] of [
@@ -28,6 +26,8 @@ export async function violations({ page }: Person): Promise<string[]> {
     ['dark', ofColors],
   ] as const) {
     await page.emulateMedia({ colorScheme });
+    // A dialog that is fading in doesn't count as open yet, and a running animation keeps the other scheme's colors.
+    await page.evaluate(settled);
     const options = JSON.stringify({ runOnly, resultTypes: ['violations'] });
     const scan = `axe.run(document, ${options}).then((result) => result.violations)`;
     for (const { id, nodes } of await page.evaluate<Violation[]>(scan)) {

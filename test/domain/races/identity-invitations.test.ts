@@ -122,10 +122,9 @@ it('an account that is deleted as it enters an address keeps no code for it', as
 });
 
 it('an account that is deleted as it confirms an address keeps no address', async () => {
-  const { chat, slow, store, ben, confirmAddress, mail, race } = await start();
+  const { chat, slow, store, ben, confirmAddress, lastCode, race } = await start();
   await confirmAddress(ben, 'ben@x.org');
   await chat.mail.set(ben, { address, withText: false, language: 'en' });
-  const code = /\d{3} ?\d{3}/.exec(mail.emails.at(-1)?.text ?? '')?.[0] ?? '';
   // The confirmation arrives between the two commits that forget the address and the code.
   const commits: (() => void)[] = [];
   const pausing = storeOver(store, {
@@ -137,7 +136,7 @@ it('an account that is deleted as it confirms an address keeps no address', asyn
   const forgetting = forgetMail(pausing, ben.accountId);
   await race(
     mailTables.box,
-    async () => slow.mail.confirm(ben, code),
+    async () => slow.mail.confirm(ben, lastCode()),
     async () => {
       await eventually('the first commit waits', () => commits.length === 1);
       commits[0]?.();

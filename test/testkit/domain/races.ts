@@ -59,9 +59,10 @@ export async function startRaces(given: ChatOptions = {}) {
   };
   /** For a write that no request waits for. */
   const whenHeld = async (): Promise<void> => eventually('a commit is held', () => held.rivals.length === 0);
+  const lastCode = (): string => /\d{3} ?\d{3}/.exec(mail.emails.at(-1)?.text ?? '')?.[0] ?? '';
   const confirmAddress = async (caller: Caller, address: string): Promise<void> => {
     await world.chat.mail.set(caller, { address, withText: false, language: 'en' });
-    await world.chat.mail.confirm(caller, /\d{3} ?\d{3}/.exec(mail.emails.at(-1)?.text ?? '')?.[0] ?? '');
+    await world.chat.mail.confirm(caller, lastCode());
   };
   // For components of the domain that `Chat` doesn't expose.
   const now = (): number => clock.now;
@@ -75,7 +76,7 @@ export async function startRaces(given: ChatOptions = {}) {
     alone: false,
   };
   const slowContext = { ...context, store: slowStore };
-  return { ...world, mail, confirmAddress, slow, context, slowContext, race, tryRace, whenHeld };
+  return { ...world, mail, lastCode, confirmAddress, slow, context, slowContext, race, tryRace, whenHeld };
 }
 
 export type Races = Awaited<ReturnType<typeof startRaces>>;
